@@ -134,6 +134,9 @@ final class RabbitImport {
             arguments.remove(QUEUE_TYPE);
             if (type.equals("quorum")) {
                 arguments.put(QUEUE_TYPE, type);
+                if (export.defaultQueueType(vhost).equals(type)) {
+                    arguments.put(AmqpDefinitions.DEFAULT_QUEUE_TYPE, type);
+                }
             }
             QueueDefinition queue = QueueDefinition.builder(name)
                     .vhost(vhost)

@@ -26,7 +26,8 @@ record RabbitPolicies(RabbitExport export) {
             "overflow",
             "dead-letter-exchange",
             "dead-letter-routing-key",
-            "delivery-limit");
+            "delivery-limit",
+            "consumer-timeout");
 
     private static final List<String> SCOPES =
             List.of("all", "exchanges", "queues", "classic_queues", "quorum_queues", "streams");

@@ -116,7 +116,7 @@ record RabbitSettings(RabbitExport export, DefinitionsPlan plan) {
                     vhost,
                     "default_queue_type",
                     "A virtual host has no default queue type. The imported queues keep their type, but a new one is classic unless it is declared otherwise.",
-                    "Declare queues with the argument x-queue-type=" + type + ".");
+                    "Declare new queues with the argument x-queue-type=" + type + ".");
         }
     }
 

@@ -5,6 +5,7 @@ import static dev.stationmaster.engine.boot.ProtocolCluster.ROOT;
 import static dev.stationmaster.engine.boot.ProtocolCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.AuthenticationFailureException;
@@ -18,6 +19,7 @@ import dev.stationmaster.gateway.contract.DefinitionsRequest.Changes;
 import dev.stationmaster.gateway.contract.DefinitionsRequest.Omission;
 import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.IntegrationTest;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -132,6 +134,7 @@ class RabbitImportTest {
     void anApplicationKeepsItsPasswordAndItsRouting() throws Exception {
         Channel shop = cluster.amqp("shop", "shop", "shop");
         shop.queueDeclare("orders", true, false, false, Map.of("x-queue-type", "quorum", "x-delivery-limit", 5));
+        shop.queueDeclare("orders", true, false, false, Map.of("x-delivery-limit", 5));
         shop.queueDeclare("mail", true, false, false, null);
         shop.basicPublish("amq.topic", "order.paid", null, new byte[1]);
         shop.basicPublish("events", "unknown", null, new byte[2]);
@@ -200,7 +203,9 @@ class RabbitImportTest {
     void aRestoredStationReturnsToItsQueueInItsVirtualHost() throws Exception {
         cluster.apply("""
                 {'exchanges': [{'name': 'in', 'vhost': 'depot', 'arguments': {'alternate-exchange': 'amq.fanout'}}, {'name': 'in'}],
-                 'queues': [{'name': 'parcels', 'vhost': 'depot', 'arguments': {'x-max-length': 7}}, {'name': 'parcels'}],
+                 'queues': [{'name': 'parcels', 'vhost': 'depot', 'autoDelete': true,
+                             'arguments': {'x-max-length': 7, 'x-max-priority': 3, 'x-overflow': 'reject-publish'}},
+                            {'name': 'parcels'}],
                  'bindings': [{'exchange': 'in', 'queue': 'parcels', 'vhost': 'depot'}, {'exchange': 'in', 'queue': 'parcels'}]}""");
         ClusterDefinitions before = cluster.definitions();
         Path backup = cluster.backUp("vhost.depot.parcels");
@@ -211,6 +216,28 @@ class RabbitImportTest {
         cluster.restore(backup);
 
         assertThat(cluster.definitions()).isEqualTo(before);
+    }
+
+    @Test
+    void aRestoredAutoDeleteQueueWaitsForItsNextConsumer(@TempDir Path folder) throws Exception {
+        Channel channel = cluster.amqp();
+        channel.queueDeclare("held", true, false, true, null);
+        channel.basicConsume("held", (_, _) -> {}, _ -> {});
+        await().atMost(TIMEOUT).until(() -> recordOfHeld(cluster).contains("consumed"));
+
+        try (EmbeddedCluster target = new EmbeddedCluster(folder, 1)) {
+            target.restore(cluster.backUp());
+
+            assertThat(recordOfHeld(target)).contains("\"state\":\"ready\"");
+        }
+    }
+
+    private static String recordOfHeld(EmbeddedCluster source) {
+        return source.nodes.services(1).table("amqp_topology").page("queue/#", 0).join().records().stream()
+                .map(record -> new String(record.value(), StandardCharsets.UTF_8))
+                .filter(json -> json.contains("\"held\""))
+                .findFirst()
+                .orElseThrow();
     }
 
     @ParameterizedTest

@@ -51,7 +51,7 @@ class StreamAndQueueDefinitionsTest {
             'buckets': [{'name': 'a.b'}]                                    | Invalid bucket name
             'exchanges': [{'name': 'a', 'type': 'random'}]                  | exchange type 'random'
             'exchanges': [{'name': 'news', 'type': 'fanout'}]               | inequivalent arg 'type'
-            'queues': [{'name': 'a', 'arguments': {'x-max-length': 0}}]     | x-max-length must be an integer
+            'queues': [{'name': 'a', 'arguments': {'x-max-length': -1}}]    | x-max-length must be an integer
             'queues': [{'name': 'plain', 'arguments': {'x-max-length': 9}}] | inequivalent arg 'x-max-length'
             'queues': [{'name': 'a'}], 'stations': [{'name': 'a'}]          | set sharesStation
             'bindings': [{'exchange': 'news', 'queue': 'nowhere'}]          | queue nowhere not found

@@ -16,6 +16,10 @@ public record AmqpDefinitions(
 
     public static final String DEFAULT_VHOST = "/";
 
+    /// The argument of a queue that names the type which a redeclaration without `x-queue-type` stands for. It keeps
+    /// the default queue type of the RabbitMQ virtual host from which the queue was imported.
+    public static final String DEFAULT_QUEUE_TYPE = "x-default-queue-type";
+
     /// Identifies an exchange or a queue across virtual hosts.
     public static String key(@Nullable String vhost, @Nullable String name) {
         return isDefault(vhost) ? String.valueOf(name) : "\0" + vhost + "\0" + name;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// The JSON requests by which the gateway and the supervisor read and change the AMQP topology. Every node serves them,
 /// even if AMQP is disabled. A response to a failed request has only the field `error`.
 public final class AmqpRequests {
-    /// Returns the [Stations] of exclusive and auto-delete queues.
+    /// Returns the [Stations] of temporary queues: exclusive ones, and auto-delete ones that are not durable.
     public static final String TEMPORARY = "$SM.API.AMQP.TEMPORARY";
 
     /// Returns [AmqpDefinitions].

@@ -17,7 +17,7 @@ public enum StoredKind {
     OBJECT_STORE("object store", "object stores", Location.OWN_STREAMS, Scope.BACKUP_AND_DEFINITIONS),
     BINDING("binding", "bindings", Location.INSIDE_STREAM, Scope.BACKUP_AND_DEFINITIONS),
     USER("user", "users", Location.DATABASE, Scope.BACKUP_AND_DEFINITIONS),
-    /// The station of an exclusive or auto-delete AMQP queue, which ends with its clients.
+    /// The station of an AMQP queue that is exclusive, or auto-delete and not durable. It ends with its clients.
     TEMPORARY_QUEUE("temporary queue", "temporary queues", Location.OWN_STREAMS, Scope.NONE),
     /// A stream with MQTT sessions, retained messages or the AMQP topology.
     INTERNAL_STREAM("internal stream", "internal streams", Location.OWN_STREAMS, Scope.BACKUP),

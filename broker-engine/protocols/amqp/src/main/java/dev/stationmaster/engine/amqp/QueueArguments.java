@@ -2,6 +2,7 @@ package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.consumer.QueuePolicy.Overflow;
+import dev.stationmaster.engine.contract.AmqpDefinitions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -148,7 +149,9 @@ record QueueArguments(
     /// Refuses a redeclaration with another type. A queue that was declared without one matches both, because earlier
     /// releases and their definitions did not keep the type.
     void requireSameType(QueueArguments received, String queue) {
-        if (toTable.get(TYPE).isPresent()) {
+        boolean isByDefault = received.toTable.get(TYPE).isEmpty()
+                && toTable.get(AmqpDefinitions.DEFAULT_QUEUE_TYPE).equals(toTable.get(TYPE));
+        if (toTable.get(TYPE).isPresent() && !isByDefault) {
             QueueDeclarations.requireEquivalent("queue", queue, received.typeByName(), typeByName());
         }
     }

@@ -122,7 +122,10 @@ final class StoredTopology {
         if (station.isEmpty()) {
             return;
         }
-        Queue owner = queue.with(queue.state(), station.get().id());
+        // The consumers of a restored auto-delete queue were in another cluster; it waits for its first one here.
+        Queue owner = queue.with(
+                queue.isReady() ? Queue.State.READY : queue.state(),
+                station.get().id());
         if (queue.kind() == Queue.Kind.GROUP) {
             owner = owner.with(Queue.Kind.POLICY);
             services.queues().declareGroup(owner, services.node());
