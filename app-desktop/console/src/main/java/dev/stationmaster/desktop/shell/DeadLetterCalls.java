@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.shell;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class DeadLetterCalls {
                 .takeWhile(event -> event.number() > before)
                 .filter(event ->
                         event.kind() == EventKind.DEAD_LETTERS && event.about().station() != null)
-                .forEach(event ->
-                        call.accept(event.text(), String.valueOf(event.about().station())));
+                .forEach(event -> call.accept(
+                        StationName.textOf(event), String.valueOf(event.about().station())));
     }
 }

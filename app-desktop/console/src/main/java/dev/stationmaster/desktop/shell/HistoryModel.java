@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.shell;
 
 import dev.stationmaster.desktop.control.ChartData;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.task.BackgroundTask;
@@ -44,7 +45,7 @@ public final class HistoryModel extends LiveModel<HistoryModel.Snapshot> {
         private List<ChartData.Event> events(Predicate<EventView> filter) {
             return view.events().stream()
                     .filter(filter)
-                    .map(event -> new ChartData.Event(event.atMillis(), event.text()))
+                    .map(event -> new ChartData.Event(event.atMillis(), StationName.textOf(event)))
                     .toList();
         }
 

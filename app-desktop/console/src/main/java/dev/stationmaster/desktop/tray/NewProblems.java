@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.tray;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
 import java.util.List;
@@ -45,7 +46,8 @@ final class NewProblems {
 
     /// The text for the problems since the last call.
     Optional<String> take() {
-        Optional<String> text = Optional.ofNullable(worst).map(event -> t("tray.problems", event.text(), count - 1));
+        Optional<String> text =
+                Optional.ofNullable(worst).map(event -> t("tray.problems", StationName.textOf(event), count - 1));
         worst = null;
         count = 0;
         return text;

@@ -1,9 +1,11 @@
 package dev.stationmaster.desktop.i18n;
 
 import dev.stationmaster.engine.contract.QueueName;
+import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.contract.StationsView;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Names of stations, and of the streams that stand beside them, as people read them.
@@ -24,6 +26,20 @@ public final class StationName {
     /// The label of a station's AMQP queue; any other text unchanged.
     public static String queueLabel(String station) {
         return queueLabels.getOrDefault(station, station);
+    }
+
+    /// The station of the AMQP queue with this label.
+    public static Optional<String> ofQueue(String label) {
+        return queueLabels.entrySet().stream()
+                .filter(queue -> queue.getValue().equals(label))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /// The text of an event, with the AMQP queue that it is about under its label.
+    public static String textOf(EventView event) {
+        String station = event.about().station();
+        return station == null ? event.text() : event.text().replace(station, queueLabel(station));
     }
 
     public static String of(StationsView.Row row) {

@@ -16,6 +16,7 @@ import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.WrappedColumn;
 import dev.stationmaster.desktop.feature.cluster.FirstStepsModel.Step;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink.NodeAction;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
@@ -209,7 +210,7 @@ public final class ClusterScreen implements Screen {
         TableColumn<EventView, EventView> time = Tables.text(
                 t("cluster.column.time"), TIME_WIDTH, event -> Figures.time(event.atMillis()), "mono", "faint");
         events.getColumns().add(time);
-        WrappedColumn.addTo(events, t("cluster.column.event"), 300, EventView::text, ClusterScreen::mark);
+        WrappedColumn.addTo(events, t("cluster.column.event"), 300, StationName::textOf, ClusterScreen::mark);
         events.getStyleClass().add("headless");
         events.setPlaceholder(Labels.text(t("cluster.no.events"), "faint"));
         events.setItems(model.events().filtered(event -> event.about().station() == null));

@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.Chosen;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Actions;
 import dev.stationmaster.desktop.shell.Desk;
@@ -63,7 +64,7 @@ final class MoveLetters {
         this.edits = edits;
         this.sent = sent;
         this.placement = new PlacementModel(desk.session()::link, desk.runner());
-        target.setText(letters.station());
+        target.setText(StationName.queueLabel(letters.station()));
         key.setEditable(true);
     }
 
@@ -149,7 +150,11 @@ final class MoveLetters {
 
     /// A station's name, or [JobRequest#HOME].
     private String station() {
-        String typed = target.getText().strip().toLowerCase(Locale.ROOT);
+        String text = target.getText();
+        if (text.equals(StationName.queueLabel(letters.station()))) {
+            return JobRequest.HOME;
+        }
+        String typed = StationName.ofQueue(text.strip()).orElse(text.strip().toLowerCase(Locale.ROOT));
         return typed.isEmpty() || typed.equals(letters.station()) ? JobRequest.HOME : typed;
     }
 

@@ -324,7 +324,7 @@ public final class GroupsScreen extends ModelScreen<GroupsModel> {
                         .map(event -> {
                             Label time = Labels.text(Figures.time(event.atMillis()), "mono", "faint");
                             time.setMinWidth(Region.USE_PREF_SIZE);
-                            HBox row = Labels.row(14, time, Labels.paragraph(event.text()));
+                            HBox row = Labels.row(14, time, Labels.paragraph(StationName.textOf(event)));
                             row.getStyleClass().add("event-line");
                             return row;
                         })

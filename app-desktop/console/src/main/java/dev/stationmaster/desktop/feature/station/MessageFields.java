@@ -87,6 +87,7 @@ final class MessageFields {
     void set(MessageDraft message) {
         body.setText(message.text());
         headers.setText(HeaderLines.format(message.headers()));
+        headers.setPrefRowCount(Math.clamp(message.headers().size(), 2, 5));
         partition.setValue(message.partition());
         key.setText(message.key());
         messageId.setText(message.messageId());

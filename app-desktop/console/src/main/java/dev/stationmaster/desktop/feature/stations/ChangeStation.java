@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.LossText;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.engine.input.InvalidInputException;
@@ -130,7 +131,7 @@ final class ChangeStation {
         act.textProperty()
                 .bind(Bindings.createStringBinding(
                         () -> t(removal().isEmpty() ? "change.act" : "change.act.remove"), typed));
-        desk.dialogs().show(t("change.title", now.name()), body, cancel, cancel, act);
+        desk.dialogs().show(t("change.title", StationName.queueLabel(now.name())), body, cancel, cancel, act);
     }
 
     private static HBox sideBySide(VBox left, VBox right) {

@@ -53,7 +53,7 @@ public final class StationDeeds {
                         done -> desk.notices()
                                 .done(
                                         done.moves().isEmpty()
-                                                ? t("stations.changed", name)
+                                                ? t("stations.changed", StationName.queueLabel(name))
                                                 : t(
                                                         "stations.changed.moving",
                                                         name,
@@ -65,7 +65,9 @@ public final class StationDeeds {
     Deed purge(Row row) {
         String consequence = Action.STATION_PURGE.text(".text", Figures.bytes(row.bytes()));
         Runnable purge = () -> model.purge(
-                row.name(), () -> desk.notices().done(t("stations.purged", row.name())), desk.notices()::failed);
+                row.name(),
+                () -> desk.notices().done(t("stations.purged", StationName.queueLabel(row.name()))),
+                desk.notices()::failed);
         return Deed.of(Action.STATION_PURGE, List.of(row.name()), purge)
                 .saying(consequence)
                 .previewing(link -> LossText.lines(link.previewPurge(row.name())));
@@ -77,7 +79,9 @@ public final class StationDeeds {
                 Figures.bytes(row.bytes()),
                 row.groups() == null ? Figures.UNKNOWN : String.valueOf(row.groups()));
         Runnable remove = () -> model.remove(
-                row.name(), () -> desk.notices().done(t("stations.removed", row.name())), desk.notices()::failed);
+                row.name(),
+                () -> desk.notices().done(t("stations.removed", StationName.queueLabel(row.name()))),
+                desk.notices()::failed);
         return Deed.of(Action.STATION_REMOVE, List.of(row.name()), remove)
                 .saying(consequence)
                 .previewing(link -> LossText.lines(link.previewStationRemoval(row.name())));
