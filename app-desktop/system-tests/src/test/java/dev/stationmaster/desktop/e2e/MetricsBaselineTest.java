@@ -45,6 +45,7 @@ class MetricsBaselineTest {
         factory.setUri("amqp://root:memphis@127.0.0.1:" + cluster.protocolPort(1, "amqp"));
         // The meters of a protocol appear at its first connection.
         new Socket(InetAddress.getLoopbackAddress(), cluster.protocolPort(1, "mqtt")).close();
+        new Socket(InetAddress.getLoopbackAddress(), cluster.protocolPort(1, "amqp")).close();
 
         try (HttpClient http = HttpClient.newHttpClient();
                 Connection amqp = factory.newConnection()) {

@@ -22,6 +22,7 @@ public final class AmqpServer implements ChannelServer {
     private final AmqpServices services;
     private final Sweeper sweeper;
     private final GroupQueueMigration migration;
+    private final ApiPublisher publisher;
     private final StoredTopology stored;
     private final CompletableFuture<Void> loaded;
 
@@ -32,18 +33,21 @@ public final class AmqpServer implements ChannelServer {
         RecordTable table = stations.table(TABLE);
         Topology topology = new Topology();
         TopologyStore store = new TopologyStore(table, topology, stations);
+        ExchangeCounters counters = ExchangeCounters.start(context, topology);
         this.services = new AmqpServices(
                 context,
                 node,
                 topology,
                 store,
-                new MessageRouter(topology, stations, node),
+                new MessageRouter(topology, stations, node, counters),
+                counters,
                 new QueueLifecycle(topology, store, node, stations),
                 new QueueUsage(stations),
                 new TransactionBudget(),
                 stations.newReplyInboxes());
         this.sweeper = new Sweeper(services);
         this.migration = new GroupQueueMigration(services);
+        this.publisher = new ApiPublisher(services);
         this.stored = new StoredTopology(services, table);
         table.view().observe(topology);
         this.loaded = table.view().loaded();
@@ -72,6 +76,19 @@ public final class AmqpServer implements ChannelServer {
     QueueListing listQueues(QueueListing.Request request) {
         BlockingCalls.await(loaded.thenApply(_ -> true));
         return QueueListings.page(services.topology().queues(), request);
+    }
+
+    ExchangeCounters counters() {
+        return services.counters();
+    }
+
+    ApiPublisher publisher() {
+        return publisher;
+    }
+
+    /// Blocks until this node knows the topology.
+    AmqpServices loadedServices() {
+        return BlockingCalls.await(loaded.thenApply(_ -> services));
     }
 
     StoredTopology stored() {
