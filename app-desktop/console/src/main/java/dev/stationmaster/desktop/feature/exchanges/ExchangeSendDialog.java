@@ -39,7 +39,7 @@ final class ExchangeSendDialog {
 
     private final Desk desk;
     private final ExchangesModel model;
-    private String payload = t("station.send.sample");
+    private String payload = t("station.send.sample").strip();
     private Map<String, String> properties = Map.of();
 
     ExchangeSendDialog(Desk desk, ExchangesModel model) {

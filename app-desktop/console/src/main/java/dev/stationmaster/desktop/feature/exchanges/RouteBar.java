@@ -25,6 +25,7 @@ final class RouteBar extends VBox {
     private final ToggleButton trace = new ToggleButton(t("exchanges.trace"));
     private final Label result = Labels.paragraph("", "key-value");
     private boolean isUpdating;
+    private boolean isUsed;
 
     /// @param onChange runs when the user changes the message or turns the tracing on or off
     RouteBar(Lifetime life, Runnable onChange) {
@@ -41,6 +42,7 @@ final class RouteBar extends VBox {
         getChildren().addAll(Labels.row(8, exchange, key, headers, trace), result);
         Runnable changed = () -> {
             if (!isUpdating) {
+                isUsed = true;
                 onChange.run();
             }
         };
@@ -58,10 +60,11 @@ final class RouteBar extends VBox {
         life.onChange(trace.selectedProperty(), changed);
     }
 
-    /// Keeps the chosen exchange if it is among them, and otherwise chooses `first`.
+    /// Chooses `first`, unless the user is working with another one of them.
     void offer(List<String> names, String first) {
         isUpdating = true;
-        String chosen = exchange().filter(names::contains).orElse(first);
+        String chosen =
+                exchange().filter(name -> isUsed && names.contains(name)).orElse(first);
         if (!exchange.getItems().equals(names)) {
             exchange.getItems().setAll(names);
         }
@@ -74,6 +77,7 @@ final class RouteBar extends VBox {
     }
 
     void choose(String name) {
+        isUsed = true;
         exchange.setValue(name);
     }
 

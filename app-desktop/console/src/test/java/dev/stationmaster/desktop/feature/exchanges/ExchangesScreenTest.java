@@ -79,6 +79,13 @@ class ExchangesScreenTest extends WindowTest {
         link.exchanges().isUnused = true;
         go(robot, Place.Exchanges.ALL);
         seen(robot, "No exchanges or queues yet");
+
+        link.exchanges().isUnused = false;
+        await().atMost(TIMEOUT).until(() -> {
+            robot.interact(rooms.shell()::tick);
+            return robot.lookup("#state-empty").tryQuery().isEmpty();
+        });
+        assertThat(robot.lookup("#route-exchange").queryComboBox().getValue()).isEqualTo("shop.events");
     }
 
     private static Button box(FxRobot robot, String id) {
