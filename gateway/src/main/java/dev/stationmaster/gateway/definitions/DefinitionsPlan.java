@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.contract.DefinitionsRequest;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.sdk.Name;
 import dev.stationmaster.metadata.MetadataException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ final class DefinitionsPlan {
     private final List<DefinitionsRequest.Change> changes = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<MessageLoss> losses = new ArrayList<>();
+    private final List<DefinitionsRequest.Omission> omissions = new ArrayList<>();
     private final List<NamedStep> steps = new ArrayList<>();
     private final List<NamedStep> finalSteps = new ArrayList<>();
 
@@ -55,6 +57,30 @@ final class DefinitionsPlan {
         notes.add(sentence);
     }
 
+    void omit(String kind, @Nullable String vhost, String name, String reason, String advice) {
+        omit(new DefinitionsRequest.Omission(kind, vhost, name, reason, advice, List.of()));
+    }
+
+    void omit(DefinitionsRequest.Omission omission) {
+        omissions.add(omission);
+    }
+
+    /// Plans a part of an import, and leaves it out if it is invalid.
+    ///
+    /// @return whether it is valid
+    boolean planOrOmit(String kind, @Nullable String vhost, String name, String advice, Runnable planning) {
+        try {
+            planning.run();
+            return true;
+        } catch (Refusal e) {
+            if (e.kind() == Refusal.Kind.UNAVAILABLE || e.kind() == Refusal.Kind.TIMEOUT) {
+                throw e;
+            }
+            omit(kind, vhost, name, "It is refused: " + e.text() + ".", advice);
+            return false;
+        }
+    }
+
     void addLoss(MessageLoss loss) {
         if (!loss.losesNothing()) {
             losses.add(loss);
@@ -65,11 +91,23 @@ final class DefinitionsPlan {
         return DefinitionsRequest.Changes.builder(changes)
                 .notes(notes)
                 .losses(losses)
+                .omissions(omissions)
                 .build();
     }
 
-    void execute() throws InterruptedException {
+    /// @param limit after which no further step begins
+    void execute(Duration limit) throws InterruptedException {
+        long startNanos = System.nanoTime();
+        boolean isFirst = true;
         for (NamedStep next : Stream.concat(steps.stream(), finalSteps.stream()).toList()) {
+            if (!isFirst && System.nanoTime() - startNanos >= limit.toNanos()) {
+                throw new Refusal(
+                        Refusal.Kind.TIMEOUT,
+                        "SM-DEFINITIONS-INCOMPLETE",
+                        "Applying " + changes.size() + " changes takes more than " + limit.toSeconds()
+                                + " s; stopped before " + next.subject() + ". Apply the definitions again to continue");
+            }
+            isFirst = false;
             try {
                 next.step().run();
             } catch (Refusal | BrokerException | MetadataException e) {

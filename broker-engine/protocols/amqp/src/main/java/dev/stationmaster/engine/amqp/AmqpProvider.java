@@ -2,6 +2,7 @@ package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.engine.contract.AmqpRequests;
+import dev.stationmaster.engine.contract.QueueListing;
 import dev.stationmaster.engine.protocolserver.ChannelProvider;
 import dev.stationmaster.engine.protocolserver.ProtocolApi;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
@@ -44,10 +45,15 @@ public final class AmqpProvider extends ChannelProvider<AmqpServer> {
                 Object.class,
                 _ -> new AmqpRequests.Stations(isUsed() ? server().stored().temporaryStations() : List.of()));
         api.serve(
+                QueueListing.SUBJECT,
+                QueueListing.Request.class,
+                request -> isUsed() ? server().listQueues(request) : QueueListing.NONE);
+        api.serve(
                 AmqpRequests.EXPORT,
                 Object.class,
                 _ -> isUsed() ? server().stored().export() : AmqpDefinitions.NONE);
         api.serve(AmqpRequests.DECLARE, AmqpRequests.Declaration.class, request -> server().declare(request));
+        api.serve(AmqpRequests.ROLE_PREFIX, AmqpRequests.RolePrefixRequest.class, DefinitionDeclarations::rolePrefix);
         api.serve(AmqpRequests.ADOPT, AmqpRequests.Stations.class, request -> {
             if (isUsed()) {
                 server().stored().adopt(Set.copyOf(request.stations()));

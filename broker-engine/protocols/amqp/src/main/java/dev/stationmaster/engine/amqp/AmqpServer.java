@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.contract.AmqpRequests;
+import dev.stationmaster.engine.contract.QueueListing;
 import dev.stationmaster.engine.protocolserver.ChannelServer;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.stationclient.BlockingCalls;
@@ -82,6 +83,12 @@ public final class AmqpServer implements ChannelServer {
     /// Blocks until this node knows the topology.
     AmqpServices loadedServices() {
         return BlockingCalls.await(loaded.thenApply(_ -> services));
+    }
+
+    /// Blocks until this node knows the topology.
+    QueueListing listQueues(QueueListing.Request request) {
+        BlockingCalls.await(loaded.thenApply(_ -> true));
+        return QueueListings.page(services.topology().queues(), request);
     }
 
     StoredTopology stored() {
