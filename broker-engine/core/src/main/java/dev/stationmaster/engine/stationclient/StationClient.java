@@ -78,6 +78,10 @@ public final class StationClient {
         return admin;
     }
 
+    public QueueAdministration queues() {
+        return new QueueAdministration(backend);
+    }
+
     /// @param name of a station, or of anything else that roles name, such as an exchange
     public boolean mayRead(String name) {
         return backend.access().mayRead(identity, name);

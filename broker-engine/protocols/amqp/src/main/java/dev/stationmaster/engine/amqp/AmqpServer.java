@@ -22,6 +22,7 @@ public final class AmqpServer implements ChannelServer {
     private final AmqpServices services;
     private final Sweeper sweeper;
     private final GroupQueueMigration migration;
+    private final QueuePolicyMigration policyMigration;
     private final ApiPublisher publisher;
     private final StoredTopology stored;
     private final CompletableFuture<Void> loaded;
@@ -47,10 +48,12 @@ public final class AmqpServer implements ChannelServer {
                 stations.newReplyInboxes());
         this.sweeper = new Sweeper(services);
         this.migration = new GroupQueueMigration(services);
+        this.policyMigration = new QueuePolicyMigration(services);
         this.publisher = new ApiPublisher(services);
         this.stored = new StoredTopology(services, table);
         table.view().observe(topology);
         this.loaded = table.view().loaded();
+        loaded.thenRun(() -> stations.serveEvictions(new DeadLetterRouter(services, node)));
     }
 
     @Override
@@ -63,6 +66,7 @@ public final class AmqpServer implements ChannelServer {
         if (loaded.isDone()) {
             sweeper.sweep();
             migration.sweep();
+            policyMigration.sweep();
         }
     }
 
@@ -70,6 +74,12 @@ public final class AmqpServer implements ChannelServer {
     /// this node knows the bindings.
     public CompletableFuture<TopicRouter> topicRouter() {
         return loaded.thenApply(_ -> services.router());
+    }
+
+    /// Blocks until this node knows the topology.
+    QueueListing listQueues(QueueListing.Request request) {
+        BlockingCalls.await(loaded.thenApply(_ -> true));
+        return QueueListings.page(services.topology().queues(), request);
     }
 
     ExchangeCounters counters() {
@@ -83,12 +93,6 @@ public final class AmqpServer implements ChannelServer {
     /// Blocks until this node knows the topology.
     AmqpServices loadedServices() {
         return BlockingCalls.await(loaded.thenApply(_ -> services));
-    }
-
-    /// Blocks until this node knows the topology.
-    QueueListing listQueues(QueueListing.Request request) {
-        BlockingCalls.await(loaded.thenApply(_ -> true));
-        return QueueListings.page(services.topology().queues(), request);
     }
 
     StoredTopology stored() {

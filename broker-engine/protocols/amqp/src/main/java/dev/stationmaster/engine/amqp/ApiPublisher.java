@@ -175,7 +175,7 @@ final class ApiPublisher {
             throw new AmqpException(ReplyCode.ACCESS_REFUSED, "cannot publish to internal exchange '" + name + "'");
         }
         Optional<TopicAddress> topic = name.equals(Exchange.TOPICS)
-                ? MessageMapping.topicOf(envelope.routingKey()).map(router::locate)
+                ? MessageMapping.topicOf(envelope.routingKey()).map(services.node()::locate)
                 : Optional.empty();
         topic.ifPresent(address -> require.accept(Rights.STATION, address.station()));
         Collection<Queue> queues = router.route(

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Checks, routes and stores the messages that a channel publishes. Confined to the event loop.
@@ -20,7 +19,6 @@ final class ChannelPublisher {
     /// Messages without a copy also wait for their turn to be confirmed, and the station client does not count them.
     private static final int IN_FLIGHT_MAX = 4096;
 
-    private static final Pattern MILLIS = Pattern.compile("\\d{1,12}");
     private static final String CC = "CC";
     private static final String BCC = "BCC";
 
@@ -61,7 +59,7 @@ final class ChannelPublisher {
         } else {
             Exchange exchange = exchange(scope.host().qualify(sent.exchange()));
             Optional<TopicAddress> topic = exchange.name().equals(Exchange.TOPICS)
-                    ? MessageMapping.topicOf(sent.routingKey()).map(router::locate)
+                    ? MessageMapping.topicOf(sent.routingKey()).map(scope.client()::locate)
                     : Optional.empty();
             topic.ifPresent(address -> rights.requireWrite(Rights.STATION, address.station()));
             if (topic.isPresent()
@@ -125,7 +123,7 @@ final class ChannelPublisher {
     private void runOrHold(Content content, Collection<Queue> queues, Runnable publish) {
         if (transaction.isSelected()) {
             // An invalid expiration must not fail in the middle of the commit.
-            expiryOf(content.envelope().properties(), queues);
+            QueueCopy.ttlOf(content.envelope().properties(), queues);
             transaction.hold(content, queues.size(), publish);
         } else {
             publish.run();
@@ -204,7 +202,7 @@ final class ChannelPublisher {
             byte[] body,
             Collection<Queue> queues,
             Optional<TopicAddress> topic) {
-        long expiresAtMillis = expiryOf(envelope.properties(), queues);
+        long ttlMillis = QueueCopy.ttlOf(envelope.properties(), queues);
         List<Header> headers = MessageMapping.plainHeaders(envelope.properties());
         List<Header> timing = MessageMapping.timingHeaders(envelope.properties());
         headers.addAll(timing);
@@ -212,47 +210,19 @@ final class ChannelPublisher {
                 ? envelope.encode()
                 : envelope.with(MessageMapping.withoutTiming(envelope.properties()))
                         .encode();
+        QueueCopy copy =
+                new QueueCopy(headers, stored, body, envelope.properties().priority(), ttlMillis, "", false);
         CopyResults message = begin.get();
         if (topic.isPresent()) {
             String station = topic.get().station();
             client.publish(
                     new Publication(
-                            station, topic.get().key(), true, headers, stored, body, "", expiresAtMillis, false),
+                            station, topic.get().key(), true, headers, stored, body, "", copy.expiresAtMillis(), false),
                     message.expect(Queue.undeclared(station, new QueueAddress(station, QueueAddress.GROUP, false))));
         }
         for (Queue queue : queues) {
-            client.publishCopy(
-                    new Publication(
-                            queue.station(),
-                            Optional.empty(),
-                            false,
-                            PlainHeaders.forQueue(queue, headers),
-                            stored,
-                            body,
-                            "",
-                            expiresAtMillis,
-                            false),
-                    message.expect(queue));
+            copy.publishTo(queue, client, message.expect(queue));
         }
         message.seal();
-    }
-
-    private static long expiryOf(MessageProperties properties, Collection<Queue> queues) {
-        if (!properties.has(Property.EXPIRATION)) {
-            return 0;
-        }
-        String millis = properties.text(Property.EXPIRATION).orElse("");
-        if (!MILLIS.matcher(millis).matches()) {
-            throw AmqpException.precondition(
-                    "the property expiration must be a number of milliseconds, but is '" + millis + "'");
-        }
-        for (Queue queue : queues) {
-            if (queue.hasDeadLetterExchange()) {
-                throw AmqpException.unsupported(
-                        "the property expiration combined with the x-dead-letter-exchange of queue '" + queue.name()
-                                + "'");
-            }
-        }
-        return System.currentTimeMillis() + Math.max(Long.parseLong(millis), QueueArguments.TTL_MILLIS_MIN);
     }
 }

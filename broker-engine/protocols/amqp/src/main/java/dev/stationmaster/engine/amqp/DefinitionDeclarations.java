@@ -81,7 +81,7 @@ final class DefinitionDeclarations {
         }
         if (current.isPresent()) {
             queues.requireUnlocked(current.get());
-            QueueDeclarations.requireEquivalent("queue", name, settings.byName(), base.byName());
+            base.requireEquivalent(settings, name);
         } else {
             Rights.requireUnreserved("queue", name);
         }

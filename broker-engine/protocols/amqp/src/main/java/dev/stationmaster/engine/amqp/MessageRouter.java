@@ -3,6 +3,7 @@ package dev.stationmaster.engine.amqp;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.stationclient.Presence;
 import dev.stationmaster.engine.stationclient.Publication;
+import dev.stationmaster.engine.stationclient.QueueHeaders;
 import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationServices;
@@ -61,14 +62,6 @@ final class MessageRouter implements TopicRouter {
         return topology.creatorOf(station)
                 .filter(creator -> !VirtualHost.of(creator).equals(VirtualHost.of(queue)))
                 .isPresent();
-    }
-
-    /// Where a topic is stored. A queue's station holds no topics.
-    TopicAddress locate(String topic) {
-        TopicAddress address = node.locate(topic);
-        return topology.creatorOf(address.station()).isPresent()
-                ? new TopicAddress(TopicAddress.DEFAULT_STATION, Optional.of(topic))
-                : address;
     }
 
     /// Whether a topic's message may reach someone without a queue. The filters of MQTT subscribers are not known
@@ -215,16 +208,24 @@ final class MessageRouter implements TopicRouter {
                         new FieldTable(fields),
                         original.station())
                 .stream()
-                .map(queue -> new Publication(
-                        queue.station(),
-                        Optional.empty(),
-                        false,
-                        headers,
-                        original.properties(),
-                        original.payload(),
-                        original.messageId(),
-                        original.expiresAtMillis(),
-                        original.awaitsDeadLetter()))
+                .map(queue -> copyFor(queue, original, headers))
                 .toList();
+    }
+
+    /// A queue with a policy expires the message itself, so that it can dead-letter it.
+    private static Publication copyFor(Queue queue, Publication original, List<Header> headers) {
+        boolean hasTtl = queue.hasPolicy() && original.expiresAtMillis() != 0;
+        long ttlMillis = hasTtl ? Math.max(0, original.expiresAtMillis() - System.currentTimeMillis()) : -1;
+        return new Publication(
+                queue.station(),
+                Optional.empty(),
+                false,
+                headers,
+                original.properties(),
+                original.payload(),
+                original.messageId(),
+                hasTtl ? 0 : original.expiresAtMillis(),
+                original.awaitsDeadLetter(),
+                new QueueHeaders(0, ttlMillis, false, false));
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /// One connection's requests about queues, with its user's rights. Thread-safe; the methods block unless they say
 /// otherwise.
 final class QueueDeclarations {
-    static final int QUEUES_MAX = 2000;
+    static final int QUEUES_MAX = 20_000;
 
     private static final String GENERATED_PREFIX = "amq.gen-";
     private static final int ATTEMPTS_MAX = 100;
@@ -60,7 +60,7 @@ final class QueueDeclarations {
                 // A producer must not add a group to a station, nor change how that is consumed.
                 return statusOf(Queue.undeclared(name, address));
             }
-            checkCreation(address, settings.arguments());
+            checkCreation(VirtualHost.of(name), address, settings.arguments());
             if (settings.isExclusive()) {
                 mayHaveExclusiveQueues = true;
             }
@@ -75,7 +75,7 @@ final class QueueDeclarations {
         throw contended(name);
     }
 
-    private void checkCreation(QueueAddress address, QueueArguments arguments) {
+    private void checkCreation(VirtualHost host, QueueAddress address, QueueArguments arguments) {
         if (services.topology().queues().size() >= QUEUES_MAX) {
             throw AmqpException.limit(
                     ReplyCode.PRECONDITION_FAILED, "the limit of " + QUEUES_MAX + " queues is reached");
@@ -83,12 +83,13 @@ final class QueueDeclarations {
         arguments.deadLetterExchange().ifPresent(exchange -> {
             rights.requireRead(Rights.STATION, address.station());
             if (!exchange.isEmpty()) {
-                rights.requireWrite(Rights.EXCHANGE, exchange);
+                rights.requireWrite(Rights.EXCHANGE, host.qualify(exchange));
             } else {
                 arguments
                         .deadLetterRoutingKey()
                         .ifPresent(key -> rights.requireWrite(
-                                Rights.STATION, services.router().addressOf(key).station()));
+                                Rights.STATION,
+                                services.router().addressOf(host.qualify(key)).station()));
             }
         });
     }
@@ -99,8 +100,14 @@ final class QueueDeclarations {
             throw new AmqpException(
                     ReplyCode.RESOURCE_LOCKED, "queue '" + queue.name() + "' exists and is not exclusive");
         }
-        requireEquivalent(
-                "queue", queue.name(), settings.byName(), queue.settings().byName());
+        queue.settings()
+                .requireEquivalent(
+                        new QueueSettings(
+                                settings.isDurable(),
+                                queue.settings().isExclusive(),
+                                settings.isAutoDelete(),
+                                settings.arguments()),
+                        queue.name());
         services.usage().markUsed(queue);
         Optional<GroupInfo> group = describe(queue);
         if (group.isEmpty() && client.mayRead(queue.station())) {
@@ -131,17 +138,31 @@ final class QueueDeclarations {
     Queue open(String name) {
         rights.requireRead(Rights.STATION, services.router().addressOf(name).station());
         Queue queue = existing(name);
-        if (describe(queue).isEmpty()) {
-            services.queues().declareGroup(queue, client);
-        }
+        prepareGroup(queue);
         return queue;
+    }
+
+    /// Creates the queue's group if it is missing, and gives it the policy if it lacks that.
+    ///
+    /// @return whether it has a policy
+    private boolean prepareGroup(Queue queue) {
+        Queue current = queue.isDeclared() ? services.queues().migrated(queue) : queue;
+        Optional<GroupInfo> group = describe(queue);
+        if (group.isEmpty() || (current.hasPolicy() && !group.get().isQueue())) {
+            services.queues().declareGroup(current, client);
+        }
+        return current.hasPolicy();
     }
 
     /// @return how many messages were removed
     long purge(String name) {
         rights.requireEither(Rights.STATION, services.router().addressOf(name).station());
         Queue queue = existing(name);
-        if (requireRightToClear(queue)) {
+        boolean isOwned = requireRightToClear(queue);
+        if ((isOwned || queue.hasPolicy()) && prepareGroup(queue)) {
+            return BlockingCalls.await(client.queues().purge(queue.station(), queue.group(), client.identity()));
+        }
+        if (isOwned) {
             return BlockingCalls.await(client.admin().purgeStation(queue.station()));
         }
         return describe(queue).isEmpty()

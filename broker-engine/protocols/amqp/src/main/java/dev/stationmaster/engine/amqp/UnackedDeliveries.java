@@ -5,13 +5,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// A channel's delivery tags, and the deliveries that its client has not settled. Confined to the event loop.
 final class UnackedDeliveries {
     private final LinkedHashMap<Long, Unacked> byTag = new LinkedHashMap<>();
     private long lastTag;
 
-    record Unacked(long tag, QueueMember member, Delivery delivery) {}
+    /// @param sinceNanos on the monotonic clock; 0 if its consumer has no timeout
+    record Unacked(long tag, QueueMember member, Delivery delivery, long sinceNanos) {}
 
     /// For a delivery that is not acknowledged.
     long nextTag() {
@@ -20,7 +23,7 @@ final class UnackedDeliveries {
 
     long add(QueueMember member, Delivery delivery) {
         long tag = nextTag();
-        byTag.put(tag, new Unacked(tag, member, delivery));
+        byTag.put(tag, new Unacked(tag, member, delivery, member.timeoutMillis() < 0 ? 0 : System.nanoTime()));
         return tag;
     }
 
@@ -50,6 +53,16 @@ final class UnackedDeliveries {
         all.addAll(removed);
         all.sort(Comparator.comparingLong(Unacked::tag));
         all.forEach(each -> byTag.put(each.tag(), each));
+    }
+
+    /// A delivery that has been unacknowledged for longer than its consumer's timeout.
+    Optional<Unacked> overdue() {
+        long now = System.nanoTime();
+        return byTag.values().stream()
+                .filter(each -> each.member().timeoutMillis() >= 0
+                        && TimeUnit.NANOSECONDS.toMillis(now - each.sinceNanos())
+                                > each.member().timeoutMillis())
+                .findFirst();
     }
 
     List<Unacked> removeAll() {
