@@ -40,9 +40,9 @@ public final class ProtocolMeters {
         }
     }
 
-    /// For the meters that only one protocol has.
-    public NodeMetrics metrics() {
-        return metrics;
+    /// Registers a series of AMQP's unroutable messages, and returns what increments it.
+    public LongConsumer unroutable(String outcome) {
+        return metrics.recorder(NodeMeter.AMQP_UNROUTABLE, "outcome", outcome);
     }
 
     String protocol() {

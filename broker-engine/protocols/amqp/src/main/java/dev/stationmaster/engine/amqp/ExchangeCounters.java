@@ -4,8 +4,6 @@ import dev.stationmaster.engine.amqp.TrafficReport.Counts;
 import dev.stationmaster.engine.amqp.TrafficReport.EdgeRate;
 import dev.stationmaster.engine.amqp.TrafficReport.Unroutable;
 import dev.stationmaster.engine.contract.ExchangeRequests;
-import dev.stationmaster.engine.metrics.NodeMeter;
-import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -106,11 +104,10 @@ final class ExchangeCounters implements RouteListener {
 
     /// Samples on the services' thread until the node stops.
     static ExchangeCounters start(ProtocolContext context, Topology topology) {
-        NodeMetrics metrics = context.meters().metrics();
         ExchangeCounters counters = new ExchangeCounters(
                 name -> topology.exchange(name).isPresent(),
-                metrics.recorder(NodeMeter.AMQP_UNROUTABLE, "outcome", "dropped"),
-                metrics.recorder(NodeMeter.AMQP_UNROUTABLE, "outcome", "returned"),
+                context.meters().unroutable("dropped"),
+                context.meters().unroutable("returned"),
                 InstantSource.system(),
                 System.nanoTime());
         context.stations()
