@@ -56,7 +56,9 @@ final class Lags {
             }
             for (GroupFigures group : station.groups()) {
                 groups.add(new Reading(
-                        station.name(), group.name(), group.pausedMillis() == 0 ? (Long) group.lag() : null));
+                        station.name(),
+                        group.name(),
+                        group.pausedMillis() == 0 && !group.isDelaying() ? (Long) group.lag() : null));
             }
         }
         return new Look(groups, silent);

@@ -5,6 +5,8 @@ import dev.stationmaster.gateway.contract.Notice;
 import dev.stationmaster.gateway.contract.NoticeKind;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Makes notices, and one of several.
@@ -29,15 +31,28 @@ final class Notices {
         return new Notice(kind, text, false, atMillis, station, group, null, count, cause, reason, null);
     }
 
+    /// Names an AMQP queue in the text instead of its station. The field `station` does not change.
+    static Notice labeled(Notice notice, UnaryOperator<String> labels) {
+        String station = notice.station();
+        String label = station == null ? null : labels.apply(station);
+        if (station == null || label == null || label.equals(station)) {
+            return notice;
+        }
+        Pattern mention = Pattern.compile("(?<= (?:in|on|from) )" + Pattern.quote(station) + "(?![\\w-])");
+        return notice.withText(mention.matcher(notice.text()).replaceFirst(Matcher.quoteReplacement(label)));
+    }
+
     /// The text of a notice with the parts that a client wrote in code spans.
     static String markdown(Notice notice) {
         String reason = notice.reason();
         if (reason == null) {
             return notice.text();
         }
-        return summary(notice.kind(), notice.station(), notice.group(), count(notice))
-                        .replace('`', '\'')
-                + why(notice.kind(), count(notice), notice.cause(), reason, ChatText::code);
+        String plain = why(notice.kind(), count(notice), notice.cause(), reason, UnaryOperator.identity());
+        String summary = notice.text().endsWith(plain)
+                ? notice.text().substring(0, notice.text().length() - plain.length())
+                : summary(notice.kind(), notice.station(), notice.group(), count(notice));
+        return summary.replace('`', '\'') + why(notice.kind(), count(notice), notice.cause(), reason, ChatText::code);
     }
 
     private static String summary(NoticeKind kind, @Nullable String station, @Nullable String group, long count) {

@@ -101,6 +101,7 @@ public final class Notifier implements AutoCloseable {
         this.pictures = pictures;
         this.clock = clock;
         this.webhook = webhook;
+        webhook.labelStations(station -> pictures.get().queues().label(station));
         this.file = new StateFile<>(directory.resolve("notifications.json"), Kept.class);
         this.event = happenings.position();
         this.written = file.read();

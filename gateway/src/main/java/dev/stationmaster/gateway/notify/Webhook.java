@@ -24,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -66,9 +67,16 @@ final class Webhook implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("webhook-", 1).factory());
 
+    /// Gives the name under which users know a station.
+    private volatile UnaryOperator<String> stationLabels = UnaryOperator.identity();
+
     /// @param patience for a whole call
     Webhook(Duration patience) {
         this.patience = patience;
+    }
+
+    void labelStations(UnaryOperator<String> labels) {
+        stationLabels = labels;
     }
 
     private synchronized HttpClient http() throws InterruptedException {
@@ -87,7 +95,7 @@ final class Webhook implements AutoCloseable {
 
     Answer send(Target target, Notice notice) throws InterruptedException {
         long start = System.nanoTime();
-        Future<Answer> call = threads.submit(() -> call(target, notice, start));
+        Future<Answer> call = threads.submit(() -> call(target, Notices.labeled(notice, stationLabels), start));
         try {
             return call.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {

@@ -48,6 +48,9 @@ final class Diagnoses {
         if (group.pausedMillis() > 0) {
             return Diagnosis.of(Kind.PAUSED).messages(group.lag()).time(nowMillis + group.pausedMillis());
         }
+        if (group.isDelaying()) {
+            return Diagnosis.of(Kind.KEEPS_UP);
+        }
         if (group.lag() > 0 && !isConsumed()) {
             return notConsumed();
         }

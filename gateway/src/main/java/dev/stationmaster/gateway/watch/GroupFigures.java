@@ -39,6 +39,11 @@ public record GroupFigures(String name, List<OnPartition> partitions, boolean is
         return sum(GroupStats.Consumer::ackPending);
     }
 
+    /// Whether its messages are meant to wait: a queue that forwards them when they expire.
+    public boolean isDelaying() {
+        return partitions().stream().anyMatch(partition -> partition.consumer().delaying());
+    }
+
     public long lag() {
         return undelivered() + ackPending();
     }

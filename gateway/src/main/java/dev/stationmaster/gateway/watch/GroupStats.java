@@ -86,6 +86,7 @@ public record GroupStats(
     /// sequences
     /// @param filters the first few of its `filterCount` filter subjects; none if it reads the whole partition
     /// @param ledger null from an older broker, below feature level 6, and for a consumer that is not replicated
+    /// @param delaying whether it is a queue without consumers whose messages expire into a dead-letter exchange
     public record Consumer(
             String name,
             long undelivered,
@@ -110,7 +111,8 @@ public record GroupStats(
             @Nullable Long ackFloorConsumerSeq,
             @Nullable List<String> filters,
             int filterCount,
-            @Nullable Ledger ledger) {
+            @Nullable Ledger ledger,
+            boolean delaying) {
 
         /// Without a ledger.
         public Consumer(
@@ -161,7 +163,8 @@ public record GroupStats(
                     ackFloorConsumerSeq,
                     filters,
                     filterCount,
-                    null);
+                    null,
+                    false);
         }
 
         public List<String> filterList() {

@@ -33,6 +33,16 @@ class ChatTextTest {
     }
 
     @Test
+    void theTextNamesAQueueInsteadOfItsStation() {
+        Notice notice = Notices.letters(NoticeKind.DEAD_LETTERS, "paid-1f", "amqp", 1, "rejected", "rejected", 1);
+
+        Notice labeled = Notices.labeled(notice, _ -> "Paid $1");
+
+        assertThat(Notices.markdown(labeled)).isEqualTo("1 new dead letter in Paid $1, group amqp: `rejected`");
+        assertThat(labeled.station()).isEqualTo("paid-1f");
+    }
+
+    @Test
     void theJsonFormKeepsTheReasonUnchanged() {
         assertThat(body(Target.Form.JSON, "g", "@all\nhttps://a.example")
                         .path("reason")

@@ -132,6 +132,14 @@ class DiagnosesTest {
     }
 
     @Test
+    void aDelayQueueNeedsNoMember() {
+        group.backlog(80, 600_000).silenceMillis = 600_000;
+        group.isDelaying = true;
+
+        assertThat(after(_ -> {}).kind()).isEqualTo(Kind.KEEPS_UP);
+    }
+
+    @Test
     void aMemberThatDoesNotPullIsNamedOnlyIfItIsTheOnlyOne() {
         group.member("b-1", 10).backlog(10, 40_000).silenceMillis = 40_000;
         assertThat(after(_ -> {}))

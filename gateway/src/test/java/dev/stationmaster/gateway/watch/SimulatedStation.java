@@ -73,6 +73,7 @@ final class SimulatedStation {
 
     /// The state of a group that the next poll reports.
     static final class Group {
+        boolean isDelaying;
         final long[] undelivered;
         final List<GroupStats.ReaderAcks> acks = new ArrayList<>();
         final List<String> connected = new ArrayList<>();
@@ -217,7 +218,8 @@ final class SimulatedStation {
                 0,
                 group.ledgers.containsKey(partition)
                         ? Json.mapper().readValue(group.ledgers.get(partition), GroupStats.Ledger.class)
-                        : null);
+                        : null,
+                group.isDelaying);
     }
 
     private static Client client(String name) {

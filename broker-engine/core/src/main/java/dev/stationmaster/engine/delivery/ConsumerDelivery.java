@@ -685,6 +685,11 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return cursor.undelivered() - state.settledAhead(partition::has);
     }
 
+    /// The messages that are neither [#undelivered] nor settled.
+    public long inFlight() {
+        return state.ackPending();
+    }
+
     /// How many of the [#undelivered] messages lie at or below the delivered mark.
     public long passedOver() {
         return 0;

@@ -82,8 +82,17 @@ public final class QueueDelivery extends PullDelivery {
         }
     }
 
-    public QueuePolicy policy() {
-        return policy;
+    /// Whether it is in use as a delay queue: it has never had a delivery, and forwards its messages as they expire.
+    public boolean isDelaying() {
+        return policy.forwardsEvicted()
+                && state.deliveredConsumer() == 0
+                && !evictions.isFailing()
+                && (contents.nanosUntilExpiry() != Long.MAX_VALUE || (policy.ttlMillis() >= 0 && inFlight() > 0));
+    }
+
+    @Override
+    public long inFlight() {
+        return super.inFlight() + evictions.count();
     }
 
     @Override
@@ -361,7 +370,7 @@ public final class QueueDelivery extends PullDelivery {
 
     @Override
     public long ackFloorStream() {
-        return Math.min(super.ackFloorStream(), contents.oldest() - 1);
+        return Math.min(super.ackFloorStream(), Math.min(contents.oldest(), evictions.oldest()) - 1);
     }
 
     @Override

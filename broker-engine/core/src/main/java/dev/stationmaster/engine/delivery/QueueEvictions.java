@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// Delivers the messages that a queue has evicted to a node that publishes them to the dead-letter exchange. A message
 /// stays pending in the replicated state until that node acknowledges it, so a failover loses none. Confined to the
@@ -148,6 +149,23 @@ final class QueueEvictions {
         while (timeoutTicks() <= nowTicks) {
             tryComplete(inFlight.keySet().iterator().next(), new AckReply.Nak(0), nowTicks);
         }
+    }
+
+    boolean isFailing() {
+        return count() > 0 && (window == 1 || pausedUntilTicks > queue.context.ticker());
+    }
+
+    long count() {
+        return inFlight.size()
+                + waiting.stream().mapToLong(run -> run.sequences.count()).sum();
+    }
+
+    /// The lowest sequence; [Long#MAX_VALUE] for none.
+    long oldest() {
+        return Stream.concat(inFlight.keySet().stream(), waiting.stream().map(run -> run.sequences.first()))
+                .filter(sequence -> sequence != 0)
+                .min(Long::compare)
+                .orElse(Long.MAX_VALUE);
     }
 
     /// The message is lost.

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.leader;
 
 import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.DeliveryState;
+import dev.stationmaster.engine.delivery.QueueDelivery;
 import dev.stationmaster.engine.delivery.Reader;
 import dev.stationmaster.engine.delivery.StreamDelivery;
 import dev.stationmaster.engine.partition.PartitionView;
@@ -93,6 +94,9 @@ final class GroupStats {
                 addReaderAcks(figures.putArray("readerAcks"), consumer);
             }
             addFilters(figures, consumer.config().filters(), partition.config().name());
+            if (consumer instanceof QueueDelivery queue && queue.isDelaying()) {
+                figures.put("delaying", true);
+            }
             LedgerStats.add(figures, consumer);
             consumers.add(figures);
             natsReaders(consumer)
@@ -121,7 +125,7 @@ final class GroupStats {
                 .objectNode()
                 .put("name", desk.name())
                 .put("undelivered", desk.undelivered())
-                .put("ackPending", state.ackPending())
+                .put("ackPending", desk.inFlight())
                 .put("redelivered", state.redelivered())
                 .put("waiting", desk.waiting())
                 .put("deliveredSeq", state.deliveredStream())
@@ -184,7 +188,7 @@ final class GroupStats {
     }
 
     private static long oldestUnsettled(ConsumerDelivery desk) {
-        if (desk.state().ackPending() == 0 && desk.undelivered() == 0) {
+        if (desk.inFlight() == 0 && desk.undelivered() == 0) {
             return 0;
         }
         long next = desk.ackFloorStream() + 1;

@@ -139,6 +139,19 @@ class QueueDeliveryTest {
     }
 
     @Test
+    void aDelayQueueIsReportedAsSuchUntilItFailsToForward() {
+        queue("ttl-ms=100 forward-evicted");
+        store(1);
+        assertThat(stats().path("delaying").asBoolean(false)).isTrue();
+
+        world.group.advance(200);
+        world.ack(world.messages(EXPIRED).getFirst(), "-NAK");
+
+        assertThat(stats().has("delaying")).isFalse();
+        assertThat(stats().get("ackPending").asLong()).isEqualTo(1);
+    }
+
+    @Test
     void aPurgeLeavesWhatIsHeld() {
         queue("");
         subscribe("a", 1, 0);
@@ -286,6 +299,10 @@ class QueueDeliveryTest {
         return deliveries.stream()
                 .map(delivery -> AckSubject.parse(delivery.reply()).sequence())
                 .toList();
+    }
+
+    private JsonNode stats() {
+        return world.call(LeaderSubjects.GROUP_STATS + "r1-1", "").at("/streams/0/consumers/0");
     }
 
     private long waiting() {
