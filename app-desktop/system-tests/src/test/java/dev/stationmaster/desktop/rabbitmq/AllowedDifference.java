@@ -7,8 +7,8 @@ enum AllowedDifference {
     /// The count in `basic.get-ok` includes the expired messages that become the head by this get. RabbitMQ's does not.
     COUNT_BEFORE_EXPIRY,
 
-    /// A transaction dead-letters the messages of one multiple nack in their order. RabbitMQ reverses it.
-    ORDER_OF_TRANSACTED_NACKS,
+    /// One multiple nack dead-letters in the order of delivery. RabbitMQ groups the messages by consumer and priority.
+    ORDER_OF_MULTIPLE_NACKS,
 
     /// Requeued messages of a quorum queue keep their place. RabbitMQ redelivers them in the order of their return.
     ORDER_OF_QUORUM_REQUEUES,

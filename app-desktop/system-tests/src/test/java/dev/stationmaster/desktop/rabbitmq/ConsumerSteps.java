@@ -126,6 +126,24 @@ final class ConsumerSteps {
         return new Settlement(client, 0, 1 + (isOrdered ? index : held.indexOf(sameStep.getLast())), true, verdict);
     }
 
+    /// Whether it dead-letters several messages of a queue that came through different consumers or have priorities.
+    boolean isReorderedByRabbitMq(Settlement settlement) {
+        List<Unsettled> messages = settlement.of(state.unsettled(settlement.client()));
+        return settlement.verdict() != Verdict.ACK
+                && settlement.verdict() != Verdict.REQUEUE
+                && state.queues(queue -> queue.has("x-dead-letter-exchange")).stream()
+                        .anyMatch(queue -> {
+                            List<?> sources = messages.stream()
+                                    .filter(message -> message.queue().equals(queue.name()))
+                                    .map(Unsettled::source)
+                                    .toList();
+                            return (queue.has("x-max-priority")
+                                            ? sources.size()
+                                            : sources.stream().distinct().count())
+                                    > 1;
+                        });
+    }
+
     /// Sends the ack, nack or reject. The messages count as unsettled until [#complete].
     void send(Settlement settlement) throws InterruptedException {
         List<Unsettled> messages = settlement.of(state.unsettled(settlement.client()));

@@ -97,10 +97,7 @@ final class RandomScenario {
         }
         Verdict verdict = choices.oneOf(List.of(Verdict.values()));
         Settlement settlement = consuming.chooseSettlement(client, verdict);
-        if (AllowedDifference.ORDER_OF_TRANSACTED_NACKS.excludes(isTransactional(client)
-                && settlement.isMultiple()
-                && verdict != Verdict.ACK
-                && verdict != Verdict.REQUEUE)) {
+        if (AllowedDifference.ORDER_OF_MULTIPLE_NACKS.excludes(consuming.isReorderedByRabbitMq(settlement))) {
             return false;
         }
         consuming.send(settlement);

@@ -231,7 +231,7 @@ public final class QueueDelivery extends PullDelivery {
             }
             case REQUEUE ->
                 request.sequences().stream()
-                        .filter(sequence -> !subscribers.isHeldByAnother(sequence, subscriber))
+                        .filter(sequence -> !subscribers.isHeldByAnother(sequence, from))
                         .forEach(this::requeue);
             case LEAVE -> {
                 if (subscriber != null) {

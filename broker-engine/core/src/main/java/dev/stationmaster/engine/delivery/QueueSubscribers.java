@@ -2,6 +2,7 @@ package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.jsapi.QueueRequest.Demand;
+import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.router.Router;
 import java.util.ArrayList;
@@ -203,10 +204,12 @@ final class QueueSubscribers {
         }
     }
 
-    /// Whether a subscriber other than this one holds the message.
-    boolean isHeldByAnother(long sequence, @Nullable Subscriber subscriber) {
+    /// Whether a subscriber of another connection holds the message.
+    boolean isHeldByAnother(long sequence, ClientIdentity client) {
         Subscriber holder = holders.get(sequence);
-        return holder != null && !holder.equals(subscriber);
+        return holder != null
+                && (holder.reader.client().node() != client.node()
+                        || holder.reader.client().clientId() != client.clientId());
     }
 
     private void refresh(Subscriber subscriber) {

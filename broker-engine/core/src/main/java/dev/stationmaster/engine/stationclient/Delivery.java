@@ -1,8 +1,11 @@
 package dev.stationmaster.engine.stationclient;
 
 import dev.stationmaster.engine.jsapi.AckSubject;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A message that a [Member] holds until one of its methods settles it; later calls do nothing. It does not retain
@@ -66,6 +69,18 @@ public final class Delivery {
     /// Has it delivered again, or after its last delivery made a dead letter. A resent dead letter stays one.
     public void retry() {
         member.settle(this, Settlement.RETRY, "");
+    }
+
+    /// As [#retry] for deliveries of one client. A queue takes its own back together, before it delivers any again.
+    public static void retryAll(List<Delivery> deliveries) {
+        deliveries.stream()
+                .collect(Collectors.groupingBy(each -> each.member.queueKey(), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .forEach(ofQueue -> ofQueue.getFirst().member.retryAll(ofQueue));
+    }
+
+    Member member() {
+        return member;
     }
 
     /// Returns a message that was never processed. Unlike [#retry], this does not use up a delivery.

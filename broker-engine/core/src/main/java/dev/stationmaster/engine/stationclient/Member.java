@@ -191,20 +191,25 @@ public final class Member {
         }
     }
 
-    /// As [Delivery#retry] for each. A queue takes them back together, before it delivers any of them again.
-    public void retryAll(List<Delivery> deliveries) {
+    /// As [Delivery#retry] for each delivery of this client's members of the group.
+    void retryAll(List<Delivery> deliveries) {
         if (subscription == null) {
             deliveries.forEach(Delivery::retry);
             return;
         }
         List<Long> sequences = new ArrayList<>(deliveries.size());
         for (Delivery delivery : deliveries) {
-            if (tryRelease(delivery, Settlement.RETRY)) {
+            if (delivery.member().tryRelease(delivery, Settlement.RETRY)) {
                 unflushed.put(delivery.partition(), delivery.ackSubject);
                 sequences.add(delivery.sequence());
             }
         }
         subscription.requeue(sequences);
+    }
+
+    /// Equal for the members of one queue.
+    Object queueKey() {
+        return subscription == null ? this : List.of(station.id(), group.name());
     }
 
     /// Stops, and returns all unsettled messages to the group. Completes like [#flush].

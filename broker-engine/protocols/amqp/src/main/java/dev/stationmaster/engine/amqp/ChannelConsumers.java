@@ -9,7 +9,6 @@ import dev.stationmaster.engine.stationclient.StationMessage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -208,7 +207,7 @@ final class ChannelConsumers {
     }
 
     void settle(List<Unacked> deliveries, Settlement settlement) {
-        Map<QueueMember, List<Delivery>> requeued = new LinkedHashMap<>();
+        List<Delivery> requeued = new ArrayList<>(0);
         for (Unacked settled : deliveries) {
             Delivery delivery = settled.delivery();
             boolean dies = settlement == Settlement.GIVE_UP || (settlement == Settlement.RETRY && delivery.isLast());
@@ -220,17 +219,14 @@ final class ChannelConsumers {
             }
             switch (settlement) {
                 case ACK -> delivery.ack();
-                case RETRY ->
-                    requeued.computeIfAbsent(settled.member(), _ -> new ArrayList<>())
-                            .add(delivery);
+                case RETRY -> requeued.add(delivery);
                 case GIVE_UP -> delivery.giveUp(DeathHistory.REJECTED);
             }
-            maybeLeave(settled.member());
         }
-        requeued.forEach((member, returned) -> {
-            member.requeue(returned);
-            maybeLeave(member);
-        });
+        if (!requeued.isEmpty()) {
+            Delivery.retryAll(requeued);
+        }
+        deliveries.forEach(settled -> maybeLeave(settled.member()));
     }
 
     private void maybeLeave(QueueMember member) {

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.amqp.ContentAssembler.Content;
 import dev.stationmaster.engine.amqp.MessageProperties.Property;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.stationclient.Publication;
+import dev.stationmaster.engine.stationclient.QueueHeaders.Origin;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.TopicAddress;
 import java.util.ArrayList;
@@ -212,7 +213,7 @@ final class ChannelPublisher {
                 : envelope.with(MessageMapping.withoutTiming(envelope.properties()))
                         .encode();
         QueueCopy copy =
-                new QueueCopy(headers, stored, body, envelope.properties().priority(), ttlMillis, "", false);
+                new QueueCopy(headers, stored, body, envelope.properties().priority(), ttlMillis, "", Origin.PUBLISHED);
         CopyResults message = begin.get();
         if (topic.isPresent()) {
             String station = topic.get().station();

@@ -4,7 +4,7 @@ import dev.stationmaster.engine.jsapi.QueueRequest.EvictionReason;
 import dev.stationmaster.engine.stationclient.EvictedMessages;
 import dev.stationmaster.engine.stationclient.EvictedMessages.Result;
 import dev.stationmaster.engine.stationclient.PublishResult;
-import dev.stationmaster.engine.stationclient.QueueHeaders;
+import dev.stationmaster.engine.stationclient.QueueHeaders.Origin;
 import dev.stationmaster.engine.stationclient.Settlement;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
@@ -51,8 +51,12 @@ final class DeadLetterRouter implements EvictedMessages.Handler {
     /// @return [Settlement#ACK] once every copy is committed, and [Settlement#RETRY] after a failure that may pass
     CompletableFuture<Result> publish(
             Queue queue, StationMessage message, Envelope original, String reason, String messageId) {
-        Envelope envelope = DeathHistory.deadLetter(original, queue, reason, QueueHeaders.hasDeaths(message));
-        Collection<Queue> routed = route(queue, envelope);
+        Origin before = Origin.of(message);
+        boolean isRerouted = before == Origin.REROUTED
+                || queue.settings().arguments().deadLetterRoutingKey().isPresent();
+        Origin origin = isRerouted ? Origin.REROUTED : Origin.DEAD_LETTERED;
+        Envelope envelope = DeathHistory.deadLetter(original, queue, reason, before);
+        Collection<Queue> routed = route(queue, envelope, DeathHistory.routingKeys(envelope, origin));
         List<Queue> targets = routed.stream()
                 .filter(target -> !DeathHistory.wouldCycle(envelope, target))
                 .toList();
@@ -72,7 +76,7 @@ final class DeadLetterRouter implements EvictedMessages.Handler {
                 envelope.properties().priority(),
                 -1,
                 messageId,
-                true);
+                origin);
         CompletableFuture<Result> combined = CompletableFuture.completedFuture(Result.FORWARDED);
         for (Queue target : targets) {
             CompletableFuture<Result> result = new CompletableFuture<>();
@@ -108,13 +112,13 @@ final class DeadLetterRouter implements EvictedMessages.Handler {
     }
 
     /// With the current rights of the user who declared the queue.
-    private Collection<Queue> route(Queue source, Envelope envelope) {
+    private Collection<Queue> route(Queue source, Envelope envelope, List<String> keys) {
         MessageRouter router = services.router();
         Rights rights = new Rights(router.rightsOf(source.declarer().user()));
         VirtualHost host = VirtualHost.of(source.name());
-        List<String> keys = ChannelPublisher.routingKeys(envelope);
         if (envelope.exchange().isEmpty()) {
             List<Queue> queues = keys.stream()
+                    .distinct()
                     .filter(key -> !key.startsWith("\0"))
                     .flatMap(key -> router.destination(host.qualify(key)).stream())
                     .filter(queue -> rights.mayWrite(Rights.STATION, queue.station()))

@@ -1,10 +1,12 @@
 package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.amqp.MessageProperties.Property;
+import dev.stationmaster.engine.stationclient.QueueHeaders.Origin;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// RabbitMQ's record of a message's dead-letterings, the header `x-death`: one entry for each queue and reason, with a
 /// count, the latest first.
@@ -21,11 +23,12 @@ final class DeathHistory {
 
     /// The message as it goes to the queue's dead-letter exchange.
     ///
-    /// @param continuesHistory false if a client has published it; as in RabbitMQ 4, the history then starts again
-    static Envelope deadLetter(Envelope original, Queue queue, String reason, boolean continuesHistory) {
+    /// As in RabbitMQ 4, the history starts again if a client has published the message.
+    static Envelope deadLetter(Envelope original, Queue queue, String reason, Origin origin) {
+        boolean continuesHistory = origin != Origin.PUBLISHED;
         String name = VirtualHost.localName(queue.name());
         FieldTable headers = original.properties().headers();
-        FieldTable death = entry(original, name, reason);
+        FieldTable death = entry(original, routingKeys(original, origin), name, reason);
         List<FieldValue> history = new ArrayList<>();
         for (FieldValue earlier : continuesHistory ? entries(headers) : List.<FieldValue>of()) {
             FieldTable entry = earlier.table();
@@ -51,15 +54,22 @@ final class DeathHistory {
         return new Envelope(
                 arguments.deadLetterExchange().orElseThrow(),
                 key.orElse(original.routingKey()),
-                original.properties()
-                        .without(Property.EXPIRATION)
-                        .withHeaders(key.isPresent() ? headers.without(CC) : headers));
+                original.properties().without(Property.EXPIRATION).withHeaders(headers));
     }
 
-    private static FieldTable entry(Envelope original, String queue, String reason) {
-        List<FieldValue> keys = ChannelPublisher.routingKeys(original).stream()
-                .map(FieldValue::of)
+    /// The header `CC` stays in a message, but counts only until a queue replaces the routing key.
+    static List<String> routingKeys(Envelope envelope, Origin origin) {
+        List<FieldValue> copies = origin == Origin.REROUTED
+                ? List.of()
+                : envelope.properties().headers().get(CC).map(FieldValue::array).orElse(List.of());
+        return Stream.concat(
+                        Stream.of(envelope.routingKey()),
+                        copies.stream().flatMap(key -> key.text().stream()).filter(WireFormat::isShort))
                 .toList();
+    }
+
+    private static FieldTable entry(Envelope original, List<String> routingKeys, String queue, String reason) {
+        List<FieldValue> keys = routingKeys.stream().map(FieldValue::of).toList();
         FieldTable entry = FieldTable.EMPTY
                 .with("count", FieldValue.of(1))
                 .with("reason", FieldValue.of(reason))

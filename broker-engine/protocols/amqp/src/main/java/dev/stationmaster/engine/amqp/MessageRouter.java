@@ -226,6 +226,6 @@ final class MessageRouter implements TopicRouter {
                 original.messageId(),
                 hasTtl ? 0 : original.expiresAtMillis(),
                 original.awaitsDeadLetter(),
-                new QueueHeaders(0, ttlMillis, false, false));
+                new QueueHeaders(0, ttlMillis, false, QueueHeaders.Origin.PUBLISHED));
     }
 }

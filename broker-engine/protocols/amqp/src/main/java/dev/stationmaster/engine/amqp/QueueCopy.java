@@ -18,7 +18,6 @@ import java.util.regex.Pattern;
 /// @param envelope encoded
 /// @param ttlMillis -1 for none
 /// @param messageId deduplicates; `""` for none
-/// @param isDeadLetter whether the broker has written its `x-death` header
 record QueueCopy(
         List<Header> headers,
         byte[] envelope,
@@ -26,7 +25,7 @@ record QueueCopy(
         int priority,
         long ttlMillis,
         String messageId,
-        boolean isDeadLetter) {
+        QueueHeaders.Origin origin) {
     /// The result if a full queue rejects the message.
     static final PublishResult.Refused REJECTED =
             new PublishResult.Refused(StationException.Kind.LIMIT, "the queue is full", false);
@@ -77,7 +76,7 @@ record QueueCopy(
                 messageId,
                 queue.hasPolicy() ? 0 : expiresAtMillis(),
                 false,
-                new QueueHeaders(priority, queue.hasPolicy() ? ttlMillis : -1, isRejectable, isDeadLetter));
+                new QueueHeaders(priority, queue.hasPolicy() ? ttlMillis : -1, isRejectable, origin));
         client.publishCopy(
                 publication, isRejectable ? result -> checkAdmission(queue, client, result, onResult) : onResult);
     }

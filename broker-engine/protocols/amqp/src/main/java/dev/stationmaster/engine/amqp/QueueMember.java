@@ -6,7 +6,6 @@ import dev.stationmaster.engine.stationclient.Delivery;
 import dev.stationmaster.engine.stationclient.Member;
 import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationMessage;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -60,10 +59,6 @@ final class QueueMember implements Member.Handler {
         return arguments.timeoutMillis() >= 0
                 ? arguments.timeoutMillis()
                 : queue.settings().arguments().consumerTimeoutMillis();
-    }
-
-    void requeue(List<Delivery> deliveries) {
-        joined().retryAll(deliveries);
     }
 
     /// @return whether there was a message
