@@ -102,6 +102,16 @@ public final class RecordView {
                 .orTimeout(CATCH_UP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
+    /// As [#reached] for everything that was written before this call.
+    public CompletableFuture<Void> caughtUp() {
+        StreamRef stream = table.stream();
+        return stream == null
+                ? loaded()
+                : services.reader()
+                        .read(stream.id(), new ReadRequest(ReadRequest.END, List.of(), 1, 0))
+                        .thenCompose(end -> reached(end.last()));
+    }
+
     /// As [#reached], and also waits up to 2 s for the other reachable nodes that have a view of the table.
     public CompletableFuture<Void> reachedEverywhere(long revision) {
         byte[] request = Long.toString(revision).getBytes(StandardCharsets.US_ASCII);

@@ -102,6 +102,11 @@ public final class StationServices implements AutoCloseable {
         return routing == null ? null : routing.router();
     }
 
+    /// Whether all nodes support the level.
+    public boolean hasFeatureLevel(int level) {
+        return backend.groups().features().allows(level);
+    }
+
     /// Why a login must be refused for now; `""` if it need not.
     public String unavailableReason(String protocol) {
         return backend.groups().features().allows(FEATURE_LEVEL)

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Receives a station's matching messages without a group, in each partition's order and without gaps, also across
@@ -125,6 +126,24 @@ public final class TopicListener {
                 return Optional.of(message);
             }
         }
+    }
+
+    /// Completes on the client's executor: whether [#poll] has returned all that matches up to these sequences.
+    ///
+    /// @param sequences one for each partition
+    public CompletableFuture<Boolean> hasReturned(List<Long> sequences) {
+        return client.onExecutor(CompletableFuture.supplyAsync(() -> isPast(sequences), services.executor()));
+    }
+
+    private synchronized boolean isPast(List<Long> sequences) {
+        for (int i = 0; i < cursors.size(); i++) {
+            Cursor cursor = cursors.get(i);
+            long read = Math.max(cursor.next - 1, cursor.isLive ? services.tailPosition(cursor.partition) : 0);
+            if (read < sequences.get(i)) {
+                return false;
+            }
+        }
+        return buffer.stream().allMatch(message -> message.sequence() > sequences.get(message.partition() - 1));
     }
 
     public void close() {

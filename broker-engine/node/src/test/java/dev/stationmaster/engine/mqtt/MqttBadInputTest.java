@@ -154,12 +154,13 @@ class MqttBadInputTest extends MqttClusterSupport {
 
         assertThat(client.publish(message("t".repeat(1025), "x", 1))).isEqualTo(0x90);
         assertThat(client.publish(message("$SYS/x", "x", 2))).isEqualTo(0x87);
-        for (String filter : List.of("a/#/b", "a+", "$share/g/#", "$share/g", "f".repeat(1025))) {
+        for (String filter : List.of("a/#/b", "a+", "$share/g", "f".repeat(1025))) {
             assertThat(client.subscribe(filter, 0)).as(filter).isEqualTo(0x8f);
         }
         MqttMessageBuilders.SubscribeBuilder many =
                 MqttMessageBuilders.subscribe().messageId(1);
-        IntStream.rangeClosed(0, 256).forEach(i -> many.addSubscription(MqttQoS.AT_MOST_ONCE, "many/" + i));
+        IntStream.rangeClosed(0, MqttLimits.SESSION_FILTERS)
+                .forEach(i -> many.addSubscription(MqttQoS.AT_MOST_ONCE, "many/" + i));
         client.send(many.build());
         assertThat(((MqttSubAckMessage) client.next(MqttMessageType.SUBACK))
                         .payload()

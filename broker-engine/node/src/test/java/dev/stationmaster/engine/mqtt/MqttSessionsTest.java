@@ -132,7 +132,7 @@ class MqttSessionsTest extends MqttClusterSupport {
                         .isPresent());
         publisher.publish("later/a", "in its station");
 
-        assertThat(resume(2, "Follower 1").take(2)).containsExactlyInAnyOrder("in mqtt", "in its station");
+        assertThat(resume(2, "Follower 1").take(2)).containsExactly("in mqtt", "in its station");
     }
 
     @ParameterizedTest

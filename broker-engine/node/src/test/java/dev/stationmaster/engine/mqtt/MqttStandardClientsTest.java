@@ -12,6 +12,7 @@ import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.mqtt.MqttTestClient.Received;
 import dev.stationmaster.engine.stationclient.RecordTable;
+import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import dev.stationmaster.testing.IntegrationTest;
 import io.netty.handler.codec.mqtt.MqttConnAckMessage;
@@ -19,12 +20,14 @@ import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttProperties;
 import io.netty.handler.codec.mqtt.MqttQoS;
+import io.netty.handler.codec.mqtt.MqttSubAckMessage;
 import io.netty.handler.codec.mqtt.MqttVersion;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -178,6 +181,77 @@ class MqttStandardClientsTest extends MqttClusterSupport {
 
         assertThat(code(response)).isZero();
         assertThat(response.variableHeader().isSessionPresent()).isFalse();
+    }
+
+    @Test
+    void aSessionKeepsThousandsOfFiltersAndReceivesOnlyTheirTopics() throws Exception {
+        MqttTestClient first = connect(v3("hub").cleanSession(false));
+        MqttMessageBuilders.SubscribeBuilder lamps =
+                MqttMessageBuilders.subscribe().messageId(1);
+        IntStream.range(0, 2000).forEach(i -> lamps.addSubscription(MqttQoS.AT_LEAST_ONCE, "home/lamp " + i));
+        first.send(lamps.build());
+        assertThat(((MqttSubAckMessage) first.next(MqttMessageType.SUBACK))
+                        .payload()
+                        .reasonCodes())
+                .containsOnly(1);
+        first.unsubscribe("home/lamp 1500");
+        first.disconnect();
+        MqttTestClient device = connect(v5(""));
+
+        for (int lamp : List.of(0, 1500, 2000, 1999)) {
+            device.publish("home/lamp " + lamp, Integer.toString(lamp));
+        }
+
+        assertThat(connect(v3("hub").cleanSession(false)).take(2)).containsExactly("0", "1999");
+        connect(v3("hub"));
+        assertThat(cluster.services(1)
+                        .table(StoredSubscriptions.TABLE)
+                        .page("mqtt-hub/#", 0)
+                        .join()
+                        .records())
+                .isEmpty();
+    }
+
+    @Test
+    void aSharedSubscriptionEndsWithItsLastSession() throws Exception {
+        String filter = "$share/workers/gate/open";
+        MqttTestClient control = connect(v5(""));
+        MqttTestClient sleeper = connect(v3("sleeper").cleanSession(false));
+        sleeper.subscribe(filter, 1);
+        sleeper.disconnect();
+        control.publish("gate/open", "kept for the sleeper");
+        MqttTestClient first = connect(v5(""));
+        first.subscribe(filter, 1);
+        assertThat(first.take(1)).containsExactly("kept for the sleeper");
+
+        first.unsubscribe(filter);
+        connect(v3("sleeper"));
+
+        control.publish("gate/open", "old");
+        MqttTestClient second = connect(v5(""));
+        second.subscribe(filter, 1);
+        control.publish("gate/open", "new");
+
+        assertThat(second.take(1)).containsExactly("new");
+        second.disconnect();
+        String group = MqttNames.filteredGroup(TopicFilter.parse(filter));
+        StationClient node = cluster.services(1).openDetached("", "test", "test");
+        eventually()
+                .until(() -> node.admin().describeGroup("mqtt", group).join().isEmpty());
+    }
+
+    @Test
+    void aSharedFilterMayBeginWithAWildcard() throws Exception {
+        cluster.createStation("fleet", 1);
+        MqttTestClient worker = connect(v5(""));
+        worker.publish("fleet/telemetry", "old");
+        assertThat(worker.subscribe("$share/ingest/+/telemetry", 1)).isOne();
+
+        worker.publish("$app/telemetry", "hidden");
+        worker.publish("device/telemetry", "without a station");
+        worker.publish("fleet/telemetry", "with one");
+
+        assertThat(worker.take(2)).containsExactlyInAnyOrder("without a station", "with one");
     }
 
     @Test

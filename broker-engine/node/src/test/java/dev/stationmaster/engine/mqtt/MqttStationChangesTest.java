@@ -9,12 +9,17 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.stationmaster.engine.boot.ProtocolCluster;
+import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.testing.IntegrationTest;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What subscribers receive while stations and queues are created and deleted, on one node.
 @IntegrationTest
@@ -34,6 +39,81 @@ class MqttStationChangesTest extends MqttClusterSupport {
     @Override
     ProtocolCluster cluster() {
         return cluster;
+    }
+
+    private static void deleteStation(String name) {
+        cluster.services(1)
+                .openDetached("", "test", "test")
+                .admin()
+                .deleteStation(name)
+                .join();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBacklogStaysInOrderWhenItsStationIsCreated(boolean isPersistent) throws Exception {
+        String name = "valves-" + isPersistent;
+        MqttTestClient device = connect(v3(name).cleanSession(!isPersistent));
+        device.subscribe(name + "/7/set", 1);
+        MqttTestClient control = connect(v5(""));
+        MqttTestClient witness = connect(v5(""));
+        witness.subscribe(name + "/7/set", 0);
+        List<String> commands =
+                IntStream.rangeClosed(0, 100).mapToObj(Integer::toString).toList();
+        for (String command : commands) {
+            if (command.equals("100")) {
+                cluster.createStation(name, 1);
+            }
+            control.publish(name + "/7/set", command);
+        }
+
+        assertThat(witness.take(commands.size())).isEqualTo(commands);
+        device = isPersistent ? connect(v3(name).cleanSession(false)) : device;
+        assertThat(device.take(commands.size())).isEqualTo(commands);
+    }
+
+    @Test
+    void anOfflineSessionGetsWhatWasPublishedBetweenTwoStationsOfOneName() throws Exception {
+        cluster.createStation("again", 1);
+        MqttTestClient device = connect(v3("again").cleanSession(false));
+        device.subscribe("again/+", 1);
+        device.disconnect();
+        MqttTestClient control = connect(v5(""));
+
+        deleteStation("again");
+        control.publish("again/a", "between");
+        cluster.createStation("again", 1);
+        control.publish("again/a", "after");
+
+        assertThat(connect(v3("again").cleanSession(false)).take(2)).containsExactly("between", "after");
+    }
+
+    @Test
+    void aSubscriberThatMayNotReadTheNewStationIsTold() throws Exception {
+        cluster.addUser("panel", List.of("mqtt"), List.of());
+        MqttTestClient panel = connect(v5("").username("panel"));
+        panel.subscribe("alarms/smoke", 1);
+
+        cluster.createStation("alarms", 1);
+
+        assertThat(panel.awaitClose()).isEqualTo(ReasonCode.NOT_AUTHORIZED.value());
+    }
+
+    @Test
+    void aStationTakesOnlyItsOwnRetainedMessagesWithIt() throws Exception {
+        MqttTestClient client = connect(v5(""));
+        client.publish(message("trial/older", "kept", 1).retained(true));
+        cluster.createStation("trial", 1);
+        client.publish(message("trial/person", "private", 1).retained(true));
+
+        deleteStation("trial");
+        cluster.createStation("trial", 1);
+        client.subscribe("trial/#", 1);
+        client.publish("trial/end", "end");
+
+        assertThat(client.take(2)).containsExactly("kept", "end");
+        RecordTable table = cluster.services(1).table(RetainedMessages.TABLE);
+        eventually().until(() -> table.get("trial/person").join().isEmpty());
     }
 
     @Test

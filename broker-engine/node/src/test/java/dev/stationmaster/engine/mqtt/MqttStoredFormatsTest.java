@@ -56,6 +56,18 @@ class MqttStoredFormatsTest {
     }
 
     @Test
+    void aPageOfSubscriptions() {
+        String json = """
+                {"version":1,"subscriptions":[{"filter":{"shareName":"","pattern":"a/+"},"qos":1,"noLocal":false,
+                "retainAsPublished":true,"identifier":0,"sinceMillis":6,"starts":{"4":[10]}}]}""";
+
+        assertThat(StoredSubscriptions.PageImage.parse(new StoredRecord("k", 1, bytes(json)))
+                        .subscriptions())
+                .containsExactly(
+                        new MqttSubscription(TopicFilter.parse("a/+"), 1, false, true, 0, 6, Map.of(4L, List.of(10L))));
+    }
+
+    @Test
     void aLaterVersionIsRefused() {
         assertThatThrownBy(() -> SessionRecord.parse(new StoredRecord("k", 1, bytes("{\"version\":2}"))))
                 .hasMessage("record k has version 2, but this node reads 1");

@@ -218,6 +218,7 @@ final class IncomingPublishes {
                 case PublishResult.Stored stored -> {
                     if (retains) {
                         MessagePosition position = MessagePosition.of(client, address.station(), stored);
+                        scope.services().cleanup().note(position.stationId(), position.station());
                         acceptAfter(entry, scope.services().retained().update(message, position));
                     } else {
                         accept(entry);

@@ -6,9 +6,8 @@ import dev.stationmaster.engine.stationclient.StationMessage;
 import dev.stationmaster.engine.stationclient.TopicListener;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +23,8 @@ final class MessageDispatcher {
     private final StatisticsFeed statistics;
     private final int receiveMaximum;
 
-    /// By the filter's text. Changed by [SessionSubscriptions].
-    private final Map<String, MqttSubscription> subscriptions = new LinkedHashMap<>();
+    /// Changed by [SessionSubscriptions].
+    private final SubscriptionIndex subscriptions = new SubscriptionIndex();
 
     /// The listeners that may have messages, in rotation.
     private final ArrayDeque<Ready> ready = new ArrayDeque<>(1);
@@ -56,7 +55,7 @@ final class MessageDispatcher {
         return statistics;
     }
 
-    Map<String, MqttSubscription> subscriptions() {
+    SubscriptionIndex subscriptions() {
         return subscriptions;
     }
 
@@ -129,7 +128,7 @@ final class MessageDispatcher {
 
     void onDelivery(SourcePlan.Source source, Delivery delivery, StationMessage stored) {
         if (source.isShared()) {
-            dispatchShared(source.filter(), stored, delivery);
+            dispatchShared(Objects.requireNonNull(source.share()), stored, delivery);
         } else if (!dispatch(source.station(), stored, delivery)) {
             delivery.ack();
         }
@@ -142,13 +141,14 @@ final class MessageDispatcher {
     private boolean dispatch(Station station, StationMessage stored, @Nullable Delivery delivery) {
         ApplicationMessage message =
                 ApplicationMessage.of(stored, scope.writer().isV5());
+        if (!isDeliverable(message.topic())) {
+            return false;
+        }
         int qos = -1;
         boolean retain = false;
         List<Integer> identifiers = List.of();
-        for (MqttSubscription subscription : subscriptions.values()) {
-            if (!subscription.filter().isShared()
-                    && subscription.filter().matches(message.topic())
-                    && subscription.covers(station.id(), stored)
+        for (MqttSubscription subscription : subscriptions.matching(message.topic())) {
+            if (subscription.covers(station.id(), stored)
                     && !(subscription.noLocal() && stored.producer().equals(scope.name()))) {
                 qos = Math.max(qos, Math.min(subscription.qos(), message.qos()));
                 retain |= subscription.retainAsPublished() && message.retain();
@@ -158,7 +158,7 @@ final class MessageDispatcher {
                 }
             }
         }
-        if (qos < 0 || !isDeliverable(message.topic())) {
+        if (qos < 0) {
             return false;
         }
         MessagePosition position = delivery == null || stored.partition() == 0
@@ -173,6 +173,8 @@ final class MessageDispatcher {
                 ApplicationMessage.of(stored, scope.writer().isV5());
         if (subscription == null) {
             delivery.retry();
+        } else if (message.topic().startsWith("$") && filter.beginsWithWildcard()) {
+            delivery.ack();
         } else if (!isDeliverable(message.topic())) {
             delivery.giveUp("its key is not a valid MQTT topic");
         } else if (!outgoing.trySend(

@@ -12,4 +12,8 @@ record MessagePosition(long stationId, String station, int partition, long seque
         long stationId = client.station(station).map(Station::id).orElse(0L);
         return new MessagePosition(stationId, station, stored.partition(), stored.sequence());
     }
+
+    boolean isIn(long id, String name) {
+        return stationId == id && station.equals(name);
+    }
 }

@@ -14,7 +14,14 @@ final class MqttLimits {
     /// QoS 2 publishes that await their PUBREL, from a client of version 3.1.1, which cannot be told a limit.
     static final int UNRELEASED_V3 = 16_384;
 
-    static final int SESSION_FILTERS = 256;
+    static final int SESSION_FILTERS = 20_000;
+
+    /// The filters in a session's own record, and all that it may have below [#FEATURE_LEVEL].
+    static final int RECORD_FILTERS = 256;
+
+    /// From this level on, every node reads the pages of a session and counts the members of shared subscriptions.
+    static final int FEATURE_LEVEL = 6;
+
     static final int SESSION_PARTITIONS = 256;
     static final int PERSISTENT_SESSIONS = 10_000;
 

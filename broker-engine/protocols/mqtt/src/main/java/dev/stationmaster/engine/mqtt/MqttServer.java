@@ -17,7 +17,10 @@ public final class MqttServer implements ChannelServer {
         RetainedMessages retained =
                 new RetainedMessages(stations.table(RetainedMessages.TABLE), MqttLimits.RETAINED_MESSAGES);
         SessionIndex index = new SessionIndex(clients);
-        SessionRecords sessions = new SessionRecords(stations, index, new WillPublisher(stations, retained));
+        RetainedCleanup cleanup = new RetainedCleanup(stations, retained);
+        cleanup.start();
+        SharedSubscriptions shares = new SharedSubscriptions(stations, index);
+        SessionRecords sessions = new SessionRecords(stations, index, new WillPublisher(stations, retained), shares);
         stations.table(SessionRecords.TABLE).view().observe(index);
         this.services = new MqttServices(
                 context,
@@ -26,6 +29,8 @@ public final class MqttServer implements ChannelServer {
                 clients,
                 sessions,
                 retained,
+                cleanup,
+                shares,
                 new BrokerStatistics(index, retained, startNanos));
         this.sweeper = new SessionSweeper(index, sessions, stations.liveness());
     }
@@ -37,6 +42,7 @@ public final class MqttServer implements ChannelServer {
 
     @Override
     public void sweep() {
+        services.cleanup().check();
         sweeper.sweep();
     }
 }

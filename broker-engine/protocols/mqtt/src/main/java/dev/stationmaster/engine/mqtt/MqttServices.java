@@ -14,6 +14,8 @@ record MqttServices(
         ClientIdRegistry clients,
         SessionRecords sessions,
         RetainedMessages retained,
+        RetainedCleanup cleanup,
+        SharedSubscriptions shares,
         BrokerStatistics statistics) {
 
     StationServices stations() {

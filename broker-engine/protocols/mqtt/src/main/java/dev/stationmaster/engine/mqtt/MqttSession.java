@@ -92,7 +92,10 @@ final class MqttSession implements ClientIdRegistry.Holder {
         Qos2State qos2 = new Qos2State(
                 scope, persistent == null ? "" : persistent.record().id(), session.packets());
         MessageDispatcher dispatcher = new MessageDispatcher(scope, qos2, request.receiveMaximum());
-        SessionSubscriptions subscriptions = new SessionSubscriptions(scope, dispatcher, persistent);
+        SessionSubscriptions subscriptions = new SessionSubscriptions(
+                scope,
+                dispatcher,
+                persistent == null ? null : new StoredSubscriptions(scope, persistent, session.pages()));
         parts = new Parts(new IncomingPublishes(scope, qos2), dispatcher, subscriptions, qos2);
         keepsWill = true;
         scope.writer()

@@ -34,6 +34,11 @@ record MqttSubscription(
                 : TimeUnit.NANOSECONDS.toMillis(message.timeNanos()) >= sinceMillis - CLOCK_SKEW_MILLIS;
     }
 
+    /// Whether it was made before the station existed.
+    boolean isOlderThan(long stationId) {
+        return !starts.containsKey(stationId);
+    }
+
     boolean startsAfter(long stationId, int partition, long sequence) {
         List<Long> last = starts.get(stationId);
         return last != null && partition >= 1 && partition <= last.size() && sequence <= last.get(partition - 1);

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.mqtt;
 
+import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
@@ -8,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -160,6 +162,19 @@ final class RetainedMessages {
                 waiting.written.completeExceptionally(failure);
             }
         });
+    }
+
+    /// Deletes those that were published into the station. Blocks.
+    void deleteOf(long stationId, String station) {
+        RecordTable.Page page = new RecordTable.Page(List.of(), 0, false);
+        while (!page.isLast()) {
+            page = BlockingCalls.await(table.page(station + "/#", page.through()));
+            page.records().stream()
+                    .filter(record -> Retained.parse(record).position().isIn(stationId, station))
+                    .map(record -> table.delete(record.key(), record.revision()))
+                    .toList()
+                    .forEach(BlockingCalls::await);
+        }
     }
 
     CompletableFuture<RecordTable.Page> page(TopicFilter filter, long afterRevision) {

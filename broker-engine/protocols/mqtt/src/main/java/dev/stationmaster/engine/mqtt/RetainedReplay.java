@@ -22,6 +22,9 @@ final class RetainedReplay {
     private static final Logger LOG = LoggerFactory.getLogger(RetainedReplay.class);
     private static final long SECOND_PASS_MILLIS = 250;
 
+    /// How many filters have a page read ahead.
+    private static final int READS_MAX = 8;
+
     private final RetainedMessages retained;
     private final SessionScope scope;
     private final Runnable onProgress;
@@ -87,7 +90,7 @@ final class RetainedReplay {
             } else if (pass.isLastPage) {
                 finish(pass);
             } else {
-                read(pass);
+                passes.values().stream().limit(READS_MAX).forEach(this::read);
                 return null;
             }
         }
@@ -95,7 +98,7 @@ final class RetainedReplay {
     }
 
     private void read(Pass pass) {
-        if (pass.isReading) {
+        if (pass.isReading || pass.isLastPage || !pass.page.isEmpty()) {
             return;
         }
         pass.isReading = true;
@@ -143,7 +146,8 @@ final class RetainedReplay {
         boolean isSkipped = !pass.subscription.filter().matches(message.topic())
                 || !client.mayRead(station)
                 || !client.mayRead(at.station())
-                || client.station(station).filter(Station::isAckBased).isPresent()
+                || scope.services().cleanup().isDeleted(at)
+                || client.station(at.station()).filter(Station::isAckBased).isPresent()
                 || (message.expiresAtMillis() != 0 && message.expiresAtMillis() <= System.currentTimeMillis())
                 || (pass.isSecond && !pass.subscription.startsAfter(at.stationId(), at.partition(), at.sequence()));
         return isSkipped ? null : message;

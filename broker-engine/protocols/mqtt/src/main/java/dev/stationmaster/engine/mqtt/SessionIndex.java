@@ -5,6 +5,7 @@ import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +22,7 @@ final class SessionIndex implements RecordView.Observer {
     private final AtomicLong bytes = new AtomicLong();
 
     /// @param willDelaySeconds negative without a will
-    record Summary(SessionRecord.Presence presence, long willDelaySeconds, int bytes) {}
+    record Summary(SessionRecord.Presence presence, long willDelaySeconds, List<TopicFilter> shares, int bytes) {}
 
     SessionIndex(ClientIdRegistry clients) {
         this.clients = clients;
@@ -41,7 +42,11 @@ final class SessionIndex implements RecordView.Observer {
     private static Summary summarize(StoredRecord stored) {
         SessionRecord record = SessionRecord.parse(stored);
         Will will = record.will();
-        return new Summary(record.presence(), will == null ? -1 : will.delaySeconds(), stored.value().length);
+        return new Summary(
+                record.presence(),
+                will == null ? -1 : will.delaySeconds(),
+                record.sharedFilters(),
+                stored.value().length);
     }
 
     private void count(@Nullable Summary summary, int sign) {

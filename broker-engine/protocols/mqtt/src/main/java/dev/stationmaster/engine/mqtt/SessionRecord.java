@@ -54,6 +54,13 @@ record SessionRecord(
         return RecordJson.read(stored.key(), stored.value(), SessionRecord.class);
     }
 
+    List<TopicFilter> sharedFilters() {
+        return subscriptions.stream()
+                .map(MqttSubscription::filter)
+                .filter(TopicFilter::isShared)
+                .toList();
+    }
+
     SessionRecord with(Presence nextPresence, @Nullable Will nextWill) {
         return new SessionRecord(version, id, clientId, user, nextPresence, nextWill, subscriptions, stations);
     }

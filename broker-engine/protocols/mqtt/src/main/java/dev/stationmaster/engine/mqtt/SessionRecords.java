@@ -37,6 +37,8 @@ final class SessionRecords {
     private final StationServices stations;
     private final RecordTable table;
     private final RecordTable packets;
+    private final RecordTable subscriptions;
+    private final SharedSubscriptions shares;
     private final SessionIndex index;
     private final WillPublisher wills;
     private final String process;
@@ -48,12 +50,20 @@ final class SessionRecords {
 
     /// @param stored null for a clean session without a will
     /// @param packets the QoS 2 state of a resumed session
-    record Opened(@Nullable Revised stored, boolean isResumed, Optional<StoredRecord> packets) {}
+    /// @param pages its further subscriptions
+    record Opened(
+            @Nullable Revised stored, boolean isResumed, Optional<StoredRecord> packets, List<StoredRecord> pages) {
+        static Opened created(@Nullable Revised stored) {
+            return new Opened(stored, false, Optional.empty(), List.of());
+        }
+    }
 
-    SessionRecords(StationServices stations, SessionIndex index, WillPublisher wills) {
+    SessionRecords(StationServices stations, SessionIndex index, WillPublisher wills, SharedSubscriptions shares) {
         this.stations = stations;
         this.table = stations.table(TABLE);
         this.packets = stations.table(Qos2State.TABLE);
+        this.subscriptions = stations.table(StoredSubscriptions.TABLE);
+        this.shares = shares;
         this.index = index;
         this.wills = wills;
         this.process = stations.liveness().id();
@@ -93,12 +103,16 @@ final class SessionRecords {
             if (isOwner && !request.isCleanStart() && !old.presence().isExpired(now)) {
                 maybePublishWill(name, old);
                 Revised resumed = await(put(name, old.with(connected, request.will()), found.revision()));
-                return new Opened(resumed, true, await(packets.get(name)));
+                return new Opened(
+                        resumed,
+                        true,
+                        await(packets.get(name)),
+                        StoredSubscriptions.readPages(subscriptions, name, old));
             }
             end(name, old, found.revision());
         }
         if (request.expirySeconds() == 0 && request.will() == null) {
-            return new Opened(null, false, Optional.empty());
+            return Opened.created(null);
         }
         if (request.expirySeconds() > 0) {
             index.requireRoomForSession(name);
@@ -115,7 +129,7 @@ final class SessionRecords {
                 request.will(),
                 List.of(),
                 Map.of());
-        return new Opened(await(put(name, created, RecordTable.ABSENT)), false, Optional.empty());
+        return Opened.created(await(put(name, created, RecordTable.ABSENT)));
     }
 
     static MqttException belongsToAnotherUser(String clientId) {
@@ -230,7 +244,12 @@ final class SessionRecords {
         }
         record.stations().values().forEach(station -> await(deleteGroup(station, name)));
         await(packets.get(name)).ifPresent(state -> await(packets.delete(name, state.revision())));
+        for (StoredRecord page :
+                StoredSubscriptions.readPages(subscriptions, name, record).reversed()) {
+            await(subscriptions.delete(page.key(), page.revision()));
+        }
         await(table.delete(name, current));
+        record.sharedFilters().forEach(shares::onMemberGone);
     }
 
     private @Nullable Revised find(String name) {

@@ -8,10 +8,10 @@ import dev.stationmaster.engine.stationclient.KeyFilter;
 import dev.stationmaster.engine.stationclient.Member;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationMessage;
+import dev.stationmaster.engine.stationclient.TopicAddress;
 import dev.stationmaster.engine.stationclient.TopicListener;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a session's listeners and group memberships in line with a [SourcePlan]. A clean session listens; a
@@ -35,6 +36,7 @@ final class SessionSources {
     private final boolean isPersistent;
     private final Credit credit;
     private final Runnable onLost;
+    private final BacklogBarrier barrier;
     private final Map<SourcePlan.Key, Open> open = new HashMap<>();
 
     /// The names, by ID, of the stations on which the session has, or is about to have, its own group.
@@ -49,8 +51,17 @@ final class SessionSources {
         @Nullable
         Member member;
 
-        Open(Source source) {
+        /// Counts what the member has handed over.
+        final Credit credit;
+
+        /// By partition: the highest sequence that the member has handed over.
+        final Map<Integer, Long> delivered = new HashMap<>(0);
+
+        boolean isStarted;
+
+        Open(Source source, Credit credit) {
             this.source = source;
+            this.credit = credit;
         }
     }
 
@@ -68,14 +79,25 @@ final class SessionSources {
         this.credit = client.newCredit(dispatcher.receiveMaximum());
         this.groupStations = new HashMap<>(groupStations);
         this.onLost = onLost;
+        this.barrier = new BacklogBarrier(scope, this::hasReceived);
     }
 
     Map<Long, String> groupStations() {
         return groupStations;
     }
 
-    SourcePlan plan(Collection<TopicFilter> filters) {
-        return SourcePlan.of(client, this::exists, filters);
+    SourcePlan plan() {
+        boolean hasLostStation =
+                groupStations.entrySet().stream().anyMatch(group -> isGone(group.getKey(), group.getValue()))
+                        || open.values().stream()
+                                .map(opened -> opened.source.station())
+                                .anyMatch(station -> isGone(station.id(), station.name()));
+        return SourcePlan.of(client, this::exists, dispatcher.subscriptions(), hasLostStation);
+    }
+
+    /// A new station of the same name has new groups.
+    private boolean isGone(long stationId, String station) {
+        return client.station(station).filter(now -> now.id() == stationId).isEmpty();
     }
 
     private boolean exists(SourcePlan.Key key) {
@@ -109,36 +131,74 @@ final class SessionSources {
         for (Source source : plan.sources().values()) {
             Open present = open.get(source.key());
             if (present == null) {
-                changes.add(open(source, isCatchUp && !exists(source.key())));
+                changes.add(open(source, isCatchUp && mustCatchUp(source), isCatchUp && mustWait(source)));
             } else if (!present.source.keys().equals(source.keys())) {
                 changes.add(update(present, source));
             }
         }
-        return CompletableFuture.allOf(changes.toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(changes.toArray(CompletableFuture<?>[]::new))
+                .thenRun(barrier::run);
+    }
+
+    /// The members of a shared group do not check where their subscriptions start.
+    private boolean mustCatchUp(Source source) {
+        TopicFilter share = source.share();
+        MqttSubscription shared =
+                share == null ? null : dispatcher.subscriptions().get(share.text());
+        return !exists(source.key())
+                && (shared == null || shared.isOlderThan(source.station().id()));
+    }
+
+    private boolean mustWait(Source source) {
+        return !source.isShared()
+                && !source.isDefault()
+                && dispatcher.subscriptions().hasOlderThan(source.station());
+    }
+
+    private CompletableFuture<Boolean> hasReceived(List<Long> sequences) {
+        Open source = open.values().stream()
+                .filter(opened -> opened.source.isDefault() && !opened.source.isShared())
+                .findAny()
+                .orElse(null);
+        if (source == null || source.source.station().partitions() != sequences.size()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        if (source.listener != null) {
+            return source.listener.hasReturned(sequences);
+        }
+        if (IntStream.range(0, sequences.size())
+                .allMatch(i -> source.delivered.getOrDefault(i + 1, 0L) >= sequences.get(i))) {
+            return CompletableFuture.completedFuture(true);
+        }
+        return client.admin()
+                .describeGroup(TopicAddress.DEFAULT_STATION, scope.name())
+                .thenApply(group -> group.isEmpty()
+                        || (group.get().undelivered() == 0 && group.get().unacknowledged() <= source.credit.held()));
     }
 
     private CompletableFuture<Void> deleteGroup(long stationId, String station) {
-        // A new station of the same name has a new group.
-        CompletableFuture<Void> deleted =
-                client.station(station).filter(now -> now.id() == stationId).isPresent()
-                        ? client.onExecutor(scope.services().sessions().deleteGroup(station, scope.name()))
-                        : CompletableFuture.completedFuture(null);
+        CompletableFuture<Void> deleted = isGone(stationId, station)
+                ? CompletableFuture.completedFuture(null)
+                : client.onExecutor(scope.services().sessions().deleteGroup(station, scope.name()));
         return deleted.thenRun(() -> groupStations.remove(stationId));
     }
 
-    private CompletableFuture<Void> open(Source source, boolean fromStart) {
-        Open opened = new Open(source);
+    private CompletableFuture<Void> open(Source source, boolean fromStart, boolean isHeld) {
+        Open opened = new Open(source, credit.child(Credit.UNLIMITED));
         String station = source.station().name();
         if (!isPersistent && !source.isShared()) {
             List<KeyFilter> keys = List.copyOf(source.keys());
-            Runnable onAvailable =
-                    () -> dispatcher.onAvailable(source.station(), Objects.requireNonNull(opened.listener));
+            Runnable onAvailable = () -> {
+                if (opened.isStarted) {
+                    dispatcher.onAvailable(source.station(), Objects.requireNonNull(opened.listener));
+                }
+            };
             return (fromStart
                             ? client.listenFromStart(station, keys, onAvailable)
                             : client.listen(station, keys, onAvailable))
                     .thenAccept(listener -> {
                         opened.listener = listener;
-                        open.put(source.key(), opened);
+                        onOpened(opened, isHeld);
                     });
         }
         GroupSpec group = groupOf(source, fromStart);
@@ -147,14 +207,31 @@ final class SessionSources {
                 .thenCompose(_ -> {
                     noteGroup(source);
                     return source.isShared()
-                            ? client.join(station, group.name(), credit, handlerOf(opened))
-                            : client.takeOver(station, group.name(), credit, handlerOf(opened));
+                            ? client.join(station, group.name(), opened.credit, handlerOf(opened))
+                            : client.takeOver(station, group.name(), opened.credit, handlerOf(opened));
                 })
                 .thenAccept(member -> {
                     opened.member = member;
-                    open.put(source.key(), opened);
-                    member.start();
+                    onOpened(opened, isHeld);
                 });
+    }
+
+    private void onOpened(Open opened, boolean isHeld) {
+        open.put(opened.source.key(), opened);
+        if (isHeld) {
+            barrier.hold(() -> start(opened));
+        } else {
+            start(opened);
+        }
+    }
+
+    private void start(Open opened) {
+        opened.isStarted = true;
+        if (opened.member != null) {
+            opened.member.start();
+        } else {
+            dispatcher.onAvailable(opened.source.station(), Objects.requireNonNull(opened.listener));
+        }
     }
 
     private GroupSpec groupOf(Source source, boolean fromStart) {
@@ -172,6 +249,7 @@ final class SessionSources {
         return new Member.Handler() {
             @Override
             public void onDelivery(Delivery delivery, StationMessage message) {
+                opened.delivered.merge(message.partition(), message.sequence(), Math::max);
                 dispatcher.onDelivery(opened.source, delivery, message);
             }
 
@@ -200,7 +278,7 @@ final class SessionSources {
             closed.listener.close();
         }
         Member member = closed.member;
-        if (member != null && closed.source.isShared() && credit.held() > 0) {
+        if (member != null && closed.source.isShared() && closed.credit.held() > 0) {
             member.stop();
             scope.loop().schedule(member::leave, LEAVE_DELAY_SECONDS, TimeUnit.SECONDS);
         } else if (member != null) {

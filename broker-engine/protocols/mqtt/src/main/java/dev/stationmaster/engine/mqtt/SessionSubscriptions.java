@@ -1,20 +1,20 @@
 package dev.stationmaster.engine.mqtt;
 
 import dev.stationmaster.engine.session.SessionReport;
-import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.TopicAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,19 +29,26 @@ final class SessionSubscriptions {
     private final StationClient client;
     private final MessageDispatcher dispatcher;
     private final SessionSources sources;
-    private final Map<String, MqttSubscription> active;
+    private final SubscriptionIndex active;
+
+    /// Each leaves a shared subscription.
+    private final Map<TopicFilter, Runnable> memberships = new HashMap<>(0);
+
+    /// The filters that named an unusable station already when the session was resumed.
+    private final Set<TopicFilter> blockedAtStart = new HashSet<>(0);
 
     /// Null unless the session is persistent.
-    private SessionRecords.@Nullable Revised stored;
+    private final @Nullable StoredSubscriptions stored;
 
     private CompletableFuture<Void> lastChange = CompletableFuture.completedFuture(null);
     private boolean isFollowQueued;
     private boolean isRetryScheduled;
     private boolean hasWarned;
+    private boolean isReportScheduled;
     private int reportedCount;
 
     /// @param stored null unless the session is persistent
-    SessionSubscriptions(SessionScope scope, MessageDispatcher dispatcher, SessionRecords.@Nullable Revised stored) {
+    SessionSubscriptions(SessionScope scope, MessageDispatcher dispatcher, @Nullable StoredSubscriptions stored) {
         this.scope = scope;
         this.client = scope.client();
         this.dispatcher = dispatcher;
@@ -53,12 +60,31 @@ final class SessionSubscriptions {
 
     void start() {
         if (stored != null) {
-            stored.record().subscriptions().forEach(this::activate);
-            active.values().forEach(subscription -> dispatcher.statistics().add(subscription, false));
+            stored.all().forEach(this::resume);
             report();
             queueFollow();
         }
         client.watchStations(this::queueFollow);
+    }
+
+    private void resume(MqttSubscription subscription) {
+        TopicFilter filter = subscription.filter();
+        active.put(subscription);
+        dispatcher.statistics().add(subscription, false);
+        if (filter.isShared()) {
+            memberships.put(filter, scope.services().shares().resume(filter));
+        }
+        SourcePlan.stationProblem(client, filter).ifPresent(problem -> {
+            if (blockedAtStart.isEmpty()) {
+                scope.connection().count(problem.code());
+                LOG.warn(
+                        "MQTT session {} receives nothing for {}: {}",
+                        scope.name(),
+                        filter.text(),
+                        problem.getMessage());
+            }
+            blockedAtStart.add(filter);
+        });
     }
 
     /// Completes when no change is running. Never fails.
@@ -79,8 +105,7 @@ final class SessionSubscriptions {
             for (String text : filters) {
                 MqttSubscription removed = active.remove(text);
                 if (removed != null) {
-                    dispatcher.retained().cancel(removed.filter());
-                    dispatcher.statistics().remove(removed.filter());
+                    deactivate(removed.filter());
                 }
                 codes.add((removed == null ? ReasonCode.NO_SUBSCRIPTION_EXISTED : ReasonCode.SUCCESS).value());
             }
@@ -99,20 +124,22 @@ final class SessionSubscriptions {
     }
 
     private CompletableFuture<Void> add(SubscribeRequest request) {
-        SourcePlan plan = sources.plan(activeFilters());
-        Map<String, SubscribeRequest.Entry> accepted = new LinkedHashMap<>();
-        Set<String> texts = new HashSet<>(active.keySet());
+        SourcePlan admitted = sources.plan();
+        Map<TopicFilter, SubscribeRequest.Entry> accepted = new LinkedHashMap<>();
+        Set<TopicFilter> added = new LinkedHashSet<>();
         List<Integer> codes = new ArrayList<>();
         String firstProblem = "";
         for (SubscribeRequest.Entry entry : request.entries()) {
             try {
                 TopicFilter filter = TopicFilter.parse(entry.text());
-                if (!texts.contains(entry.text())) {
-                    requireRoom(texts.size());
-                    plan.add(filter);
-                    texts.add(entry.text());
+                if (active.get(entry.text()) == null && !added.contains(filter)) {
+                    requireRoom(active.size() + added.size());
+                    admitted.admit(filter);
+                    added.add(filter);
+                } else if (blockedAtStart.contains(filter)) {
+                    admitted.admit(filter);
                 }
-                accepted.put(entry.text(), entry);
+                accepted.put(filter, entry);
                 codes.add(entry.grantedQos(filter));
             } catch (MqttException e) {
                 scope.connection().count(e.code());
@@ -123,11 +150,16 @@ final class SessionSubscriptions {
         String problem = firstProblem;
         Map<Long, List<Long>> lastSequences = new HashMap<>();
         dispatcher.setHeld(true);
+        added.forEach(active::expect);
+        SourcePlan plan = sources.plan();
         sources.expectGroups(plan);
-        return save().thenCompose(_ -> sources.apply(plan, false))
-                .thenCompose(_ -> readLastSequences(plan, accepted.keySet(), lastSequences))
+        return joinShares(added)
+                .thenCompose(_ -> save())
+                .thenCompose(_ -> sources.apply(plan, false))
+                .thenCompose(_ -> readLastSequences(plan, added, lastSequences))
                 .thenCompose(_ -> {
-                    accepted.values().forEach(entry -> activate(entry, request.identifier(), plan, lastSequences));
+                    accepted.forEach(
+                            (filter, entry) -> activate(filter, entry, request.identifier(), plan, lastSequences));
                     report();
                     return save();
                 })
@@ -138,39 +170,50 @@ final class SessionSubscriptions {
     }
 
     private void requireRoom(int filterCount) {
-        if (filterCount >= MqttLimits.SESSION_FILTERS) {
+        int limit = stored == null || scope.services().stations().hasFeatureLevel(MqttLimits.FEATURE_LEVEL)
+                ? MqttLimits.SESSION_FILTERS
+                : MqttLimits.RECORD_FILTERS;
+        if (filterCount >= limit) {
             throw new MqttException(
-                    ReasonCode.QUOTA_EXCEEDED,
-                    "the limit of " + MqttLimits.SESSION_FILTERS + " filters for a session is reached");
+                    ReasonCode.QUOTA_EXCEEDED, "the limit of " + limit + " filters for a session is reached");
         }
         if (stored != null && !scope.services().sessions().hasRoom()) {
             throw MqttException.of(SessionIndex.full());
         }
     }
 
+    private CompletableFuture<Void> joinShares(Set<TopicFilter> filters) {
+        List<CompletableFuture<Void>> joins = new ArrayList<>(0);
+        for (TopicFilter filter : filters) {
+            if (filter.isShared()) {
+                SharedSubscriptions.Membership membership =
+                        scope.services().shares().join(filter, scope.name());
+                memberships.put(filter, membership.leave());
+                joins.add(client.onExecutor(membership.ready()));
+            }
+        }
+        return CompletableFuture.allOf(joins.toArray(CompletableFuture<?>[]::new));
+    }
+
     /// Called once the sources are in place, so that a new subscription misses nothing after these sequences.
     private CompletableFuture<Void> readLastSequences(
-            SourcePlan plan, Set<String> filters, Map<Long, List<Long>> result) {
+            SourcePlan plan, Set<TopicFilter> filters, Map<Long, List<Long>> result) {
         return CompletableFuture.allOf(filters.stream()
-                .filter(text -> !active.containsKey(text))
-                .flatMap(text -> ownStations(plan, TopicFilter.parse(text)))
+                .flatMap(filter -> plan.stationsOf(filter).stream())
                 .distinct()
                 .map(station -> client.lastSequences(station.name()).thenAccept(last -> result.put(station.id(), last)))
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    private static Stream<Station> ownStations(SourcePlan plan, TopicFilter filter) {
-        return filter.isShared()
-                ? Stream.empty()
-                : plan.sourcesOf(filter).stream().map(SourcePlan.Source::station);
-    }
-
     private void activate(
-            SubscribeRequest.Entry entry, int identifier, SourcePlan plan, Map<Long, List<Long>> lastSequences) {
-        TopicFilter filter = TopicFilter.parse(entry.text());
+            TopicFilter filter,
+            SubscribeRequest.Entry entry,
+            int identifier,
+            SourcePlan plan,
+            Map<Long, List<Long>> lastSequences) {
         MqttSubscription replaced = active.get(entry.text());
         Map<Long, List<Long>> starts = new HashMap<>();
-        ownStations(plan, filter)
+        plan.stationsOf(filter).stream()
                 .filter(station -> lastSequences.containsKey(station.id()))
                 .forEach(station -> starts.put(station.id(), lastSequences.get(station.id())));
         MqttSubscription subscription = new MqttSubscription(
@@ -181,15 +224,23 @@ final class SessionSubscriptions {
                 identifier,
                 replaced == null ? System.currentTimeMillis() : replaced.sinceMillis(),
                 replaced == null ? Map.copyOf(starts) : replaced.starts());
-        activate(subscription);
+        active.put(subscription);
+        if (stored != null) {
+            stored.put(subscription);
+        }
         dispatcher.statistics().add(subscription, entry.wantsRetained(replaced == null));
         if (!filter.isShared() && entry.wantsRetained(replaced == null)) {
             dispatcher.retained().start(subscription);
         }
     }
 
-    private void activate(MqttSubscription subscription) {
-        active.put(subscription.filter().text(), subscription);
+    private void deactivate(TopicFilter filter) {
+        dispatcher.retained().cancel(filter);
+        dispatcher.statistics().remove(filter);
+        Optional.ofNullable(memberships.remove(filter)).ifPresent(Runnable::run);
+        if (stored != null) {
+            stored.remove(filter.text());
+        }
     }
 
     private CompletableFuture<Boolean> declareDefaultStation(List<TopicFilter> filters) {
@@ -200,12 +251,13 @@ final class SessionSubscriptions {
     }
 
     private void queueFollow() {
-        if (isFollowQueued || (active.isEmpty() && sources.groupStations().isEmpty())) {
+        if (isFollowQueued || (active.size() == 0 && sources.groupStations().isEmpty())) {
             return;
         }
         isFollowQueued = true;
         enqueue(() -> {
                     isFollowQueued = false;
+                    closeIfBlocked();
                     return follow();
                 })
                 .whenComplete((_, failure) -> {
@@ -215,6 +267,16 @@ final class SessionSubscriptions {
                         followLater();
                     }
                 });
+    }
+
+    /// A client whose topics have moved to a station that it cannot receive from must not wait for them in vain.
+    private void closeIfBlocked() {
+        active.all().stream()
+                .map(MqttSubscription::filter)
+                .filter(filter -> !blockedAtStart.contains(filter))
+                .flatMap(filter -> SourcePlan.stationProblem(client, filter).stream())
+                .findFirst()
+                .ifPresent(scope.connection()::fail);
     }
 
     private void followLater() {
@@ -230,7 +292,7 @@ final class SessionSubscriptions {
 
     /// Brings the sources in line with the subscriptions and the stations as they are now.
     private CompletableFuture<Void> follow() {
-        SourcePlan plan = sources.plan(activeFilters());
+        SourcePlan plan = sources.plan();
         if (plan.isIncomplete() && !hasWarned) {
             hasWarned = true;
             scope.connection().count(ReasonCode.QUOTA_EXCEEDED);
@@ -242,28 +304,8 @@ final class SessionSubscriptions {
         return sources.apply(plan, true).thenCompose(_ -> save());
     }
 
-    /// A failure closes the connection: the record is another connection's, or its revision is unknown.
     private CompletableFuture<Void> save() {
-        SessionRecords.Revised before = stored;
-        if (before == null) {
-            return CompletableFuture.completedFuture(null);
-        }
-        SessionRecord record = before.record().withSubscriptions(active.values(), sources.groupStations());
-        if (record.subscriptions().equals(before.record().subscriptions())
-                && record.stations().equals(before.record().stations())) {
-            return CompletableFuture.completedFuture(null);
-        }
-        return client.onExecutor(scope.services().sessions().put(scope.name(), record, before.revision()))
-                .thenAccept(written -> stored = written)
-                .whenComplete((_, failure) -> {
-                    if (failure != null) {
-                        scope.connection().fail(failure);
-                    }
-                });
-    }
-
-    private List<TopicFilter> activeFilters() {
-        return active.values().stream().map(MqttSubscription::filter).toList();
+        return stored == null ? CompletableFuture.completedFuture(null) : stored.save(sources.groupStations());
     }
 
     private void respond(int type, int packetId, List<Integer> codes, String problem) {
@@ -275,14 +317,27 @@ final class SessionSubscriptions {
     /// The connection has ended.
     void close() {
         scope.services().statistics().countSubscriptions(-reportedCount);
+        memberships.values().forEach(Runnable::run);
     }
 
     private void report() {
         scope.services().statistics().countSubscriptions(active.size() - reportedCount);
         reportedCount = active.size();
+        if (active.size() <= MqttLimits.RECORD_FILTERS) {
+            listSubscriptions();
+        } else if (!isReportScheduled) {
+            // A long list is not copied for each packet.
+            isReportScheduled = true;
+            scope.loop().schedule(this::listSubscriptions, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    private void listSubscriptions() {
+        isReportScheduled = false;
         scope.connection()
                 .counters()
-                .setSubscriptions(activeFilters().stream()
+                .setSubscriptions(active.all().stream()
+                        .map(MqttSubscription::filter)
                         .map(filter ->
                                 new SessionReport.Subscribed(filter.pattern(), filter.shareName(), filter.text(), 0, 0))
                         .toList());

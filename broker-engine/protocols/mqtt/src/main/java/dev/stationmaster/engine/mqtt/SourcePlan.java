@@ -6,7 +6,6 @@ import dev.stationmaster.engine.stationclient.StationAdministration;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.TopicAddress;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,6 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The groups and listeners that a session's filters need, by the stations that exist now.
 ///
@@ -31,29 +33,67 @@ final class SourcePlan {
     record Key(long stationId, String sharedGroup) {}
 
     /// @param keys empty for a shared group of the whole station
-    /// @param filter the first one that needs it; a shared group has no other
-    record Source(Key key, Station station, Set<KeyFilter> keys, TopicFilter filter) {
+    /// @param share null for the session's own group or listener
+    record Source(
+            Key key,
+            Station station,
+            Set<KeyFilter> keys,
+            @Nullable TopicFilter share) {
         boolean isShared() {
-            return filter.isShared();
+            return share != null;
+        }
+
+        boolean isDefault() {
+            return station.name().equals(TopicAddress.DEFAULT_STATION);
         }
     }
 
-    /// @param exists whether the session has a source already
-    SourcePlan(StationClient client, Predicate<Key> exists) {
+    private SourcePlan(StationClient client, Predicate<Key> exists) {
         this.client = client;
         this.exists = exists;
     }
 
     /// Leaves out what would exceed the limit of partitions, new sources first.
-    static SourcePlan of(StationClient client, Predicate<Key> exists, Collection<TopicFilter> filters) {
+    ///
+    /// @param exists whether the session has a source already
+    /// @param hasLostStation whether one of its stations was deleted, whose topics then went to the default station
+    static SourcePlan of(
+            StationClient client, Predicate<Key> exists, SubscriptionIndex filters, boolean hasLostStation) {
         SourcePlan plan = new SourcePlan(client, exists);
-        List<Source> needed = new ArrayList<>();
-        filters.forEach(filter -> needed.addAll(plan.sourcesOf(filter)));
+        List<Source> needed = plan.ownSources(filters, hasLostStation);
+        filters.sharedFilters().forEach(filter -> needed.addAll(plan.sourcesOf(filter)));
         needed.sort(Comparator.comparing(source -> !exists.test(source.key())));
         for (Source source : needed) {
             plan.isIncomplete |= !plan.tryAdd(List.of(source));
         }
         return plan;
+    }
+
+    private List<Source> ownSources(SubscriptionIndex filters, boolean hasLostStation) {
+        Set<String> levels = filters.firstLevels();
+        List<Station> candidates =
+                levels.size() > FilterCover.PATTERNS_MAX || levels.contains("+") || levels.contains("#")
+                        ? client.readableStations()
+                        : levels.stream()
+                                .flatMap(level -> client.topicStation(level).stream())
+                                .toList();
+        List<Source> needed = new ArrayList<>();
+        int namedLevels = 0;
+        for (Station station : candidates) {
+            if (station.name().equals(TopicAddress.DEFAULT_STATION)) {
+                continue;
+            }
+            namedLevels += levels.contains(station.name()) ? 1 : 0;
+            Source source = named(station, filters.cover(station.name()), null);
+            if (!source.keys().isEmpty() && allowsFilters(station)) {
+                needed.add(source);
+            }
+        }
+        boolean needsDefault = namedLevels < levels.size() || hasLostStation;
+        defaultSource(filters.cover(), null)
+                .filter(source -> !levels.isEmpty() && (needsDefault || exists.test(source.key())))
+                .ifPresent(needed::add);
+        return needed;
     }
 
     Map<Key, Source> sources() {
@@ -69,33 +109,42 @@ final class SourcePlan {
         return namedStation(client, filter).isEmpty() && client.mayRead(TopicAddress.DEFAULT_STATION);
     }
 
-    /// Adds a new subscription's filter.
+    /// Why the filter cannot receive from the station that it names.
+    static Optional<MqttException> stationProblem(StationClient client, TopicFilter filter) {
+        return namedStation(client, filter).map(station -> {
+            if (!client.mayRead(station.name())) {
+                return mayNotRead(client, station.name());
+            }
+            return station.isAckBased() && !isWholeStationShare(filter)
+                    ? new MqttException(
+                            ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
+                            "station " + station.name() + " is ack-based; subscribe to $share/<group>/" + station.name()
+                                    + "/#")
+                    : null;
+        });
+    }
+
+    private static MqttException mayNotRead(StationClient client, String station) {
+        return new MqttException(
+                ReasonCode.NOT_AUTHORIZED, "user " + client.identity().user() + " may not read station " + station);
+    }
+
+    /// Checks a new subscription's filter, and counts its partitions. The plan is then good only for further checks.
     ///
     /// @throws MqttException if it is refused
-    void add(TopicFilter filter) {
-        Optional<Station> named = namedStation(client, filter);
+    void admit(TopicFilter filter) {
+        Optional<MqttException> problem = stationProblem(client, filter);
+        if (problem.isPresent()) {
+            throw problem.get();
+        }
         String first = filter.firstLevel();
-        boolean isAllowed;
-        if (named.isPresent()) {
-            isAllowed = client.mayRead(first);
-        } else if (filter.beginsWithWildcard()) {
-            isAllowed = client.mayRead(TopicAddress.DEFAULT_STATION)
-                    || !client.readableStations().isEmpty();
-        } else {
-            // The station may be created later.
-            isAllowed = client.mayRead(TopicAddress.DEFAULT_STATION)
-                    || (StationAdministration.nameProblem("Station", first).isEmpty() && client.mayRead(first));
-        }
+        boolean isAllowed = client.mayRead(TopicAddress.DEFAULT_STATION)
+                || (filter.beginsWithWildcard()
+                        ? !client.readableStations().isEmpty()
+                        // The station may be created later.
+                        : StationAdministration.nameProblem("Station", first).isEmpty() && client.mayRead(first));
         if (!isAllowed) {
-            throw new MqttException(
-                    ReasonCode.NOT_AUTHORIZED,
-                    "user " + client.identity().user() + " may not read station "
-                            + named.map(Station::name).orElse(TopicAddress.DEFAULT_STATION));
-        }
-        if (named.isPresent() && named.get().isAckBased() && !isWholeStationShare(filter)) {
-            throw new MqttException(
-                    ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
-                    "station " + first + " is ack-based; subscribe to $share/<group>/" + first + "/#");
+            throw mayNotRead(client, TopicAddress.DEFAULT_STATION);
         }
         if (!tryAdd(sourcesOf(filter))) {
             throw new MqttException(
@@ -114,18 +163,21 @@ final class SourcePlan {
             return false;
         }
         partitions += added;
-        for (Source source : needed) {
-            Source present = sources.putIfAbsent(source.key(), source);
-            if (present != null) {
-                present.keys().addAll(source.keys());
-            }
-        }
+        needed.forEach(source -> sources.putIfAbsent(source.key(), source));
         return true;
     }
 
+    /// The stations from which the filter receives, and the default station, from which it may later.
+    List<Station> stationsOf(TopicFilter filter) {
+        return Stream.concat(sourcesOf(filter).stream().map(Source::station), defaultStation().stream())
+                .distinct()
+                .toList();
+    }
+
     /// What one filter needs of the stations that the user may read.
-    List<Source> sourcesOf(TopicFilter filter) {
+    private List<Source> sourcesOf(TopicFilter filter) {
         List<Source> needed = new ArrayList<>(2);
+        TopicFilter share = filter.isShared() ? filter : null;
         Optional<Station> named = namedStation(client, filter);
         List<Station> matching = filter.beginsWithWildcard()
                 ? client.readableStations()
@@ -134,31 +186,53 @@ final class SourcePlan {
         for (Station station : matching) {
             if (isWholeStationShare(filter)) {
                 Key key = new Key(station.id(), MqttNames.wholeStationGroup(filter.shareName()));
-                needed.add(new Source(key, station, new LinkedHashSet<>(), filter));
-            } else if (!station.isAckBased() && !station.name().equals(TopicAddress.DEFAULT_STATION)) {
-                needed.add(filtered(station, filter, filter.keysAfterFirstLevel()));
+                needed.add(new Source(key, station, Set.of(), filter));
+            } else if (allowsFilters(station) && !station.name().equals(TopicAddress.DEFAULT_STATION)) {
+                needed.add(named(station, Stream.of(filter.pattern()), share));
             }
         }
-        client.station(TopicAddress.DEFAULT_STATION)
-                .filter(station -> !station.isAckBased() && client.mayRead(station.name()))
-                .map(station -> filtered(station, filter, KeyFilter.of(filter.pattern())))
+        defaultSource(Set.of(filter.pattern()), share)
                 .filter(source -> named.isEmpty() || exists.test(source.key()))
-                .ifPresent(source -> {
-                    if (filter.matches(TopicAddress.DEFAULT_STATION)) {
-                        source.keys().add(KeyFilter.WITHOUT_KEY);
-                    }
-                    needed.add(source);
-                });
+                .ifPresent(needed::add);
         return needed;
     }
 
-    private static Source filtered(Station station, TopicFilter filter, KeyFilter keys) {
-        Key key = new Key(station.id(), filter.isShared() ? MqttNames.filteredGroup(filter) : "");
-        return new Source(key, station, new LinkedHashSet<>(List.of(keys)), filter);
+    private boolean allowsFilters(Station station) {
+        return !station.isAckBased() && client.mayRead(station.name());
+    }
+
+    private Optional<Station> defaultStation() {
+        return client.station(TopicAddress.DEFAULT_STATION).filter(this::allowsFilters);
+    }
+
+    private static Source named(Station station, Stream<String> patterns, @Nullable TopicFilter share) {
+        Set<KeyFilter> keys = patterns.map(pattern -> new TopicFilter("", pattern).keysAfterFirstLevel())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        return source(station, keys, share);
+    }
+
+    private Optional<Source> defaultSource(Set<String> patterns, @Nullable TopicFilter share) {
+        return defaultStation().map(station -> {
+            Set<KeyFilter> keys = new LinkedHashSet<>();
+            for (String pattern : patterns) {
+                keys.add(KeyFilter.of(pattern));
+                if (new TopicFilter("", pattern).matches(TopicAddress.DEFAULT_STATION)) {
+                    keys.add(KeyFilter.WITHOUT_KEY);
+                }
+            }
+            return source(station, keys, share);
+        });
+    }
+
+    private static Source source(Station station, Set<KeyFilter> keys, @Nullable TopicFilter share) {
+        Key key = new Key(station.id(), share == null ? "" : MqttNames.filteredGroup(share));
+        return new Source(key, station, keys, share);
     }
 
     private static boolean isWholeStationShare(TopicFilter filter) {
-        return filter.isShared() && filter.keysAfterFirstLevel().equals(KeyFilter.ALL);
+        return filter.isShared()
+                && !filter.beginsWithWildcard()
+                && filter.keysAfterFirstLevel().equals(KeyFilter.ALL);
     }
 
     private static Optional<Station> namedStation(StationClient client, TopicFilter filter) {

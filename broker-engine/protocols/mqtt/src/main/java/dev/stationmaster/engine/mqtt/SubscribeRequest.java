@@ -10,7 +10,7 @@ import java.util.List;
 ///
 /// @param identifier 0 for none
 record SubscribeRequest(int packetId, int identifier, List<Entry> entries) {
-    private static final int FILTERS_MAX = 4 * MqttLimits.SESSION_FILTERS;
+    private static final int FILTERS_MAX = 2 * MqttLimits.SESSION_FILTERS;
 
     record Entry(
             String text,

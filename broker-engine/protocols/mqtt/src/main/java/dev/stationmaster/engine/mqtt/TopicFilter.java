@@ -27,9 +27,7 @@ record TopicFilter(String shareName, String pattern) {
                 throw invalid("a wildcard must be a whole level, and # the last one: " + filter.pattern);
             }
         }
-        if (filter.isShared() && filter.beginsWithWildcard()) {
-            throw invalid("a shared filter cannot begin with a wildcard: " + text);
-        }
+
         return filter;
     }
 

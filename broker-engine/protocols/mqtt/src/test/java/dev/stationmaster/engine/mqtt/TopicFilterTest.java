@@ -42,7 +42,7 @@ class TopicFilterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a#", "#/a", "a/b+", "$share//a", "$share/g/", "$share/+/a", "$share/g/+/a"})
+    @ValueSource(strings = {"", "a#", "#/a", "a/b+", "$share//a", "$share/g/", "$share/+/a"})
     void refuses(String filter) {
         assertThatThrownBy(() -> TopicFilter.parse(filter)).isInstanceOf(MqttException.class);
     }

@@ -1,0 +1,80 @@
+package dev.stationmaster.engine.mqtt;
+
+import dev.stationmaster.engine.stationclient.BlockingCalls;
+import dev.stationmaster.engine.stationclient.StationClient;
+import dev.stationmaster.engine.stationclient.StationException;
+import dev.stationmaster.engine.stationclient.StationServices;
+import dev.stationmaster.engine.stationclient.TopicAddress;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Deletes the retained messages that were published into a station when that station is deleted. Thread-safe.
+///
+/// Only a station that this process has seen counts as deleted: a restore gives stations new IDs, and a node may not
+/// have heard of a new one yet.
+final class RetainedCleanup {
+    private static final Logger LOG = LoggerFactory.getLogger(RetainedCleanup.class);
+
+    private final RetainedMessages retained;
+    private final StationClient node;
+
+    /// The names, by ID, of the stations that exist or whose retained messages still do.
+    private final Map<Long, String> seen = new ConcurrentHashMap<>();
+
+    private final Set<Long> inProgress = ConcurrentHashMap.newKeySet();
+
+    RetainedCleanup(StationServices stations, RetainedMessages retained) {
+        this.retained = retained;
+        this.node = stations.openDetached("", ApplicationMessage.PROTOCOL, "mqtt-retained");
+    }
+
+    void start() {
+        node.executor().execute(() -> {
+            node.watchStations(this::onStationsChanged);
+            onStationsChanged();
+        });
+    }
+
+    private void onStationsChanged() {
+        node.readableStations().forEach(station -> note(station.id(), station.name()));
+        check();
+    }
+
+    /// For a station that this node has just published to. The default station is left out, so that it can be created
+    /// again with other settings.
+    void note(long stationId, String name) {
+        if (!name.equals(TopicAddress.DEFAULT_STATION)) {
+            seen.putIfAbsent(stationId, name);
+        }
+    }
+
+    /// Whether the message's record is about to be deleted.
+    boolean isDeleted(MessagePosition position) {
+        return position.station().equals(seen.get(position.stationId()))
+                && isGone(position.stationId(), position.station());
+    }
+
+    private boolean isGone(long stationId, String name) {
+        return node.station(name).filter(station -> station.id() == stationId).isEmpty();
+    }
+
+    /// Starts what is due, or has failed before.
+    void check() {
+        seen.forEach((id, name) -> {
+            if (isGone(id, name) && inProgress.add(id)) {
+                BlockingCalls.run(() -> retained.deleteOf(id, name)).whenComplete((_, failure) -> {
+                    if (failure == null) {
+                        seen.remove(id);
+                    } else {
+                        String reason = StationException.of(failure).getMessage();
+                        LOG.debug("Failed to delete the retained messages of {}; will retry: {}", name, reason);
+                    }
+                    inProgress.remove(id);
+                });
+            }
+        });
+    }
+}
