@@ -118,8 +118,27 @@ public final class RecordTable {
                         page.through() >= page.last()));
     }
 
+    /// That of the newest write; 0 if there was none. Asks the leader.
+    public CompletableFuture<Long> lastRevision() {
+        StreamRef stream = stream();
+        return stream == null
+                ? CompletableFuture.completedFuture(0L)
+                : services.reader()
+                        .read(stream.id(), new ReadRequest(ReadRequest.END, List.of(), 1, 0))
+                        .thenApply(ReadPage::last);
+    }
+
     /// How many keys there are, including those deleted in the last ten minutes.
     public CompletableFuture<Long> count() {
+        return state("messages");
+    }
+
+    /// The stored size of all records.
+    public CompletableFuture<Long> bytes() {
+        return state("bytes");
+    }
+
+    private CompletableFuture<Long> state(String field) {
         StreamRef stream = stream();
         if (stream == null) {
             return CompletableFuture.completedFuture(0L);
@@ -133,7 +152,7 @@ public final class RecordTable {
                         throw new StationException(
                                 Kind.UNAVAILABLE, "the leader of " + streamName + " did not respond");
                     }
-                    return state.number("messages", 0);
+                    return state.number(field, 0);
                 });
     }
 

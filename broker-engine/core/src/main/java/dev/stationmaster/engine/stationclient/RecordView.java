@@ -104,12 +104,7 @@ public final class RecordView {
 
     /// As [#reached] for everything that was written before this call.
     public CompletableFuture<Void> caughtUp() {
-        StreamRef stream = table.stream();
-        return stream == null
-                ? loaded()
-                : services.reader()
-                        .read(stream.id(), new ReadRequest(ReadRequest.END, List.of(), 1, 0))
-                        .thenCompose(end -> reached(end.last()));
+        return table.lastRevision().thenCompose(this::reached);
     }
 
     /// As [#reached], and also waits up to 2 s for the other reachable nodes that have a view of the table.

@@ -142,6 +142,25 @@ public final class StationServices implements AutoCloseable {
         return new PeerRequests(backend, name, newInbox(), handler);
     }
 
+    /// Empty if the station does not exist.
+    public List<PartitionLog> partitionsOf(String stationName) {
+        StationRef station = backend.station(stationName);
+        return station == null
+                ? List.of()
+                : station.partitions().stream()
+                        .map(partition -> new PartitionLog(this, backend, station, partition))
+                        .toList();
+    }
+
+    /// The heap that this node's streams may use before it refuses new topics.
+    public long heapBytesMax() {
+        return backend.groups().memory().status().limitBytes();
+    }
+
+    public long heapBytesUsed() {
+        return backend.groups().memory().status().usedBytes();
+    }
+
     public NodeLiveness liveness() {
         return liveness;
     }

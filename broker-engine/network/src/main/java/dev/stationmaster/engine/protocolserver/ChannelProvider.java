@@ -27,6 +27,11 @@ public abstract class ChannelProvider<S extends ChannelServer> implements Protoc
 
     protected abstract S newServer(ProtocolContext context);
 
+    /// Whether the cluster has something to sweep, even if this node has had no client.
+    protected boolean hasStoredState(ProtocolHost node) {
+        return node.hasTables(name());
+    }
+
     protected final S server() {
         synchronized (host) {
             if (server == null) {
@@ -75,7 +80,7 @@ public abstract class ChannelProvider<S extends ChannelServer> implements Protoc
 
     private Optional<S> usedServer() {
         synchronized (host) {
-            boolean isUsed = host.isServing() && (server != null || host.hasTables(name()));
+            boolean isUsed = host.isServing() && (server != null || hasStoredState(host));
             return isUsed ? Optional.of(server()) : Optional.empty();
         }
     }

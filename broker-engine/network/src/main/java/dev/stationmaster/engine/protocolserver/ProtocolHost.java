@@ -13,4 +13,6 @@ public interface ProtocolHost {
 
     /// Whether the cluster has a record table of this protocol.
     boolean hasTables(String protocol);
+
+    boolean hasStation(String name);
 }

@@ -103,6 +103,11 @@ final class ProtocolPart implements ProtocolHost, AutoCloseable {
     }
 
     @Override
+    public synchronized boolean hasStation(String name) {
+        return backend != null && backend.directory().station(name) != null;
+    }
+
+    @Override
     public synchronized ProtocolContext newContext(String protocol) {
         if (sessions == null) {
             throw new IllegalStateException("The client ports are not bound yet");

@@ -253,9 +253,9 @@ class MqttMessagingTest extends MqttClusterSupport {
         Received retained = client.receive();
         assertThat(retained.text()).isEqualTo("new");
         assertThat(retained.retain()).isTrue();
-        // The replay may have found it too.
+
         Received live = client.receive();
-        live = live.retain() ? client.receive() : live;
+
         assertThat(live.text()).isEqualTo("live");
         assertThat(live.retain()).isFalse();
     }

@@ -81,7 +81,8 @@ class MqttSessionsTest extends MqttClusterSupport {
         MqttTestClient first = connect(1, persistent("backlog"));
         first.subscribe("plant/backlog", 1);
         publisher.publish("plant/backlog", "unacknowledged");
-        assertThat(first.receive().dup()).isFalse();
+        Received original = first.receive();
+        assertThat(original.dup()).isFalse();
         first.disconnect();
         publisher.publish("plant/elsewhere", "other");
         publisher.publish("plant/backlog", "offline");
@@ -90,6 +91,7 @@ class MqttSessionsTest extends MqttClusterSupport {
         MqttTestClient second = resume(2, "backlog");
         Received again = second.receive();
         assertThat(again.text()).isEqualTo("unacknowledged");
+        assertThat(again.id()).isEqualTo(original.id());
         assertThat(again.dup()).isTrue();
         second.reply(MqttMessageType.PUBACK, again.id(), 0);
         assertThat(second.take(1)).containsExactly("offline");

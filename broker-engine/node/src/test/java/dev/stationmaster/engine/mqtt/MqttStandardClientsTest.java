@@ -32,6 +32,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What clients that were written for other brokers rely on, on one node.
 @IntegrationTest
@@ -210,6 +212,51 @@ class MqttStandardClientsTest extends MqttClusterSupport {
                         .join()
                         .records())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aResumedSessionGetsTheRestOfItsRetainedMessages(int qos) throws Exception {
+        String name = "config" + qos;
+        MqttTestClient admin = connect(v5(""));
+        List<String> values =
+                IntStream.range(0, WINDOW + 10).mapToObj(Integer::toString).toList();
+        for (String value : values) {
+            admin.publish(message(name + "/" + value, value, qos).retained(true));
+        }
+        MqttTestClient first = connect(v3(name).cleanSession(false));
+        first.subscribe(name + "/#", qos);
+        first.take(2);
+        Received unacknowledged = first.receive();
+        first.ping();
+
+        MqttTestClient second = connect(v3(name).cleanSession(false));
+
+        Received again = second.receive();
+        assertThat(again)
+                .extracting(Received::text, Received::id, Received::dup, Received::retain)
+                .containsExactly("2", unacknowledged.id(), true, true);
+        assertThat(second.take(values.size() - 3)).isEqualTo(values.subList(3, values.size()));
+    }
+
+    @Test
+    void anOfflineSessionCollectsQos0OnlyFromAStationThatItSubscribedTo() throws Exception {
+        cluster.createStation("logged", 1);
+        MqttTestClient device = connect(v3("dozer").cleanSession(false));
+        device.subscribe("+/dozer", 1);
+        device.disconnect();
+        cluster.createStation("newer", 1);
+        MqttTestClient control = connect(v5(""));
+        for (String level : List.of("plain", "newer", "logged")) {
+            control.publish(message(level + "/dozer", level + " 0", 0));
+            control.publish(level + "/dozer", level + " 1");
+        }
+
+        MqttTestClient resumed = connect(v3("dozer").cleanSession(false));
+
+        assertThat(resumed.take(4)).containsExactlyInAnyOrder("plain 1", "newer 1", "logged 0", "logged 1");
+        control.publish(message("plain/dozer", "live", 0));
+        assertThat(resumed.take(1)).containsExactly("live");
     }
 
     @Test

@@ -68,6 +68,37 @@ class MqttStoredFormatsTest {
     }
 
     @Test
+    void whatAResumedSessionSendsAgain() {
+        String json = """
+                {"version":1,"session":"s","generations":[],"incoming":{},"outgoing":{},"resume":{"retained":{"a/#":3},
+                "unacknowledged":{"5":{"stationId":0,"station":"a/#","partition":0,"sequence":2}}}}""";
+
+        assertThat(RecordJson.read("k", bytes(json), Qos2State.Image.class).resume())
+                .isEqualTo(new ResumeState(
+                        Map.of(5, MessagePosition.ofRetained(TopicFilter.parse("a/#"), 2)), Map.of("a/#", 3L)));
+    }
+
+    @Test
+    void aSavedMessageAndItsSession() {
+        byte[] value = HexFormat.of()
+                .parseHex("01" + "0000000000000004" + "00000001" + "0000000000000008" + "0000000000000009"
+                        + "0000000161" + "0000000168" + "6869");
+        String json = """
+                {"version":1,"id":"s","clientId":"c","user":"u","stations":{},"will":null,"subscriptions":[],
+                "presence":{"state":"DISCONNECTED","process":"p","connection":"c","sinceMillis":5,"expirySeconds":60},
+                "saved":{"stationId":4,"through":{"1":8}}}""";
+
+        SavedMessage saved = SavedMessage.parse(new StoredRecord("k", 1, value));
+
+        assertThat(saved)
+                .usingRecursiveComparison()
+                .isEqualTo(new SavedMessage(4, new StationMessage("mqtt", 1, 8, 9, "a", bytes("h"), bytes("hi"))));
+        assertThat(saved.toBytes()).isEqualTo(value);
+        assertThat(saved.isCommitted(SessionRecord.parse(new StoredRecord("k", 1, bytes(json)))))
+                .isTrue();
+    }
+
+    @Test
     void aLaterVersionIsRefused() {
         assertThatThrownBy(() -> SessionRecord.parse(new StoredRecord("k", 1, bytes("{\"version\":2}"))))
                 .hasMessage("record k has version 2, but this node reads 1");

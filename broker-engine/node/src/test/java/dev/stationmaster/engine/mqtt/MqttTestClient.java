@@ -115,7 +115,7 @@ public final class MqttTestClient implements AutoCloseable {
             return 0;
         }
         int code = code(next(qos == 1 ? MqttMessageType.PUBACK : MqttMessageType.PUBREC));
-        if (qos == 2 && code == 0) {
+        if (qos == 2 && code < ReasonCode.FIRST_FAILURE) {
             reply(MqttMessageType.PUBREL, id, 0);
             next(MqttMessageType.PUBCOMP);
         }
@@ -177,15 +177,19 @@ public final class MqttTestClient implements AutoCloseable {
         while (texts.size() < count) {
             Received message = receive();
             texts.add(message.text());
-            if (message.qos() == 1) {
-                reply(MqttMessageType.PUBACK, message.id(), 0);
-            } else if (message.qos() == 2) {
-                reply(MqttMessageType.PUBREC, message.id(), 0);
-                next(MqttMessageType.PUBREL);
-                reply(MqttMessageType.PUBCOMP, message.id(), 0);
-            }
+            acknowledge(message);
         }
         return texts;
+    }
+
+    void acknowledge(Received message) throws IOException {
+        if (message.qos() == 1) {
+            reply(MqttMessageType.PUBACK, message.id(), 0);
+        } else if (message.qos() == 2) {
+            reply(MqttMessageType.PUBREC, message.id(), 0);
+            next(MqttMessageType.PUBREL);
+            reply(MqttMessageType.PUBCOMP, message.id(), 0);
+        }
     }
 
     /// A round trip.

@@ -3,12 +3,18 @@ package dev.stationmaster.engine.mqtt;
 import dev.stationmaster.engine.stationclient.Delivery;
 import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationMessage;
+import dev.stationmaster.engine.stationclient.TopicAddress;
 import dev.stationmaster.engine.stationclient.TopicListener;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Matches the messages of a session's groups, listeners and retained replays against its subscriptions, and passes
@@ -21,7 +27,15 @@ final class MessageDispatcher {
     private final OutgoingPublishes outgoing;
     private final RetainedReplay retained;
     private final StatisticsFeed statistics;
+    private final SavedBacklog saved;
+    private final Qos2State qos2;
     private final int receiveMaximum;
+
+    /// Since 1970.
+    private final long connectedNanos;
+
+    /// By station ID: the last sequence of each partition when the session's member joined.
+    private final Map<Long, List<Long>> backlogEnds = new HashMap<>(0);
 
     /// Changed by [SessionSubscriptions].
     private final SubscriptionIndex subscriptions = new SubscriptionIndex();
@@ -33,9 +47,18 @@ final class MessageDispatcher {
     private boolean areMembersPaused;
     private boolean isScheduled;
 
+    /// Whether the session's record says that retained messages are due, and whether it names all their filters.
+    private boolean isReplayRecorded;
+
+    private boolean isReplayRecordCurrent;
+
     private record Ready(Station station, TopicListener listener) {}
 
-    MessageDispatcher(SessionScope scope, Qos2State qos2, int receiveMaximum) {
+    /// @param session null unless it is persistent
+    MessageDispatcher(SessionScope scope, Qos2State qos2, int receiveMaximum, @Nullable SessionRecord session) {
+        this.qos2 = qos2;
+        this.saved = new SavedBacklog(scope, session, this::wake);
+        this.connectedNanos = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
         this.scope = scope;
         this.outgoing = new OutgoingPublishes(scope, qos2, receiveMaximum, this::wake);
         this.retained = new RetainedReplay(scope, this::wake);
@@ -63,6 +86,45 @@ final class MessageDispatcher {
         return receiveMaximum;
     }
 
+    /// Call once the stored subscriptions are indexed.
+    void resume() {
+        outgoing.resume();
+        retained.resume(subscriptions, qos2.resume().retained(), outgoing.toResend());
+        isReplayRecorded = retained.isActive();
+        wake();
+    }
+
+    /// Notes what the next connection must send again. Completes when the acknowledgements so far have taken effect.
+    CompletableFuture<Void> suspend() {
+        noteResumeState();
+        return saved.settled();
+    }
+
+    private void noteResumeState() {
+        qos2.setResume(new ResumeState(outgoing.unacknowledged(), retained.unfinished()));
+    }
+
+    void replayRetained(MqttSubscription subscription, long lastRevision) {
+        retained.start(subscription, lastRevision);
+        isReplayRecordCurrent = false;
+    }
+
+    /// Keeps the record of a replay for the case that this node fails.
+    private void recordReplay(boolean isRunning) {
+        isReplayRecorded = isRunning;
+        isReplayRecordCurrent = isRunning;
+        noteResumeState();
+        qos2.save().whenComplete((_, failure) -> {
+            if (failure != null) {
+                scope.connection().fail(failure);
+            }
+        });
+    }
+
+    void onBacklogEnd(long stationId, List<Long> lastSequences) {
+        backlogEnds.put(stationId, lastSequences);
+    }
+
     /// Holds everything back while the sources are ahead of the subscriptions.
     void setHeld(boolean held) {
         isHeld = held;
@@ -77,14 +139,24 @@ final class MessageDispatcher {
     /// Members resume first, so that a busy listener cannot starve them.
     void wake() {
         updateMembers();
-        if (!isScheduled && (!ready.isEmpty() || retained.isActive() || statistics.hasPending())) {
+        if (!isScheduled && (!ready.isEmpty() || isReplaying() || statistics.hasPending())) {
             isScheduled = true;
             scope.client().executor().execute(this::run);
         }
     }
 
+    private boolean isReplaying() {
+        return retained.isActive() || saved.isActive();
+    }
+
     private void updateMembers() {
-        boolean paused = isHeld || retained.isActive() || !outgoing.hasRoom();
+        if (isReplayRecorded
+                && !retained.isActive()
+                && !outgoing.hasRetainedInFlight()
+                && !scope.connection().isClosed()) {
+            recordReplay(false);
+        }
+        boolean paused = isHeld || isReplaying() || !outgoing.hasRoom();
         if (paused != areMembersPaused) {
             areMembersPaused = paused;
             scope.client().setDeliveriesPaused(paused);
@@ -106,22 +178,31 @@ final class MessageDispatcher {
     private boolean trySendNext() {
         if (statistics.hasPending()) {
             StatisticsFeed.Update update = statistics.take();
-            outgoing.trySend(update.message(), update.options(), null, null);
+            outgoing.trySend(update.message(), update.options(), Receipt.NONE, null);
             return true;
         }
         RetainedReplay.Match match = retained.poll();
         if (match != null) {
-            outgoing.trySend(match.message(), match.subscription().optionsFor(match.message(), true), null, null);
+            PacketWriter.Options options = match.subscription().optionsFor(match.message(), true);
+            outgoing.trySend(match.message(), options, Receipt.NONE, match.position());
+            if (options.qos() > 0 && qos2.isDurable() && !isReplayRecordCurrent) {
+                recordReplay(true);
+            }
             return true;
         }
-        Ready next = retained.isActive() ? null : ready.pollFirst();
+        SavedBacklog.Entry entry = retained.isActive() ? null : saved.poll();
+        if (entry != null) {
+            dispatch(entry.saved().stationId(), entry.saved().message(), entry.receipt());
+            return true;
+        }
+        Ready next = isReplaying() ? null : ready.pollFirst();
         if (next == null) {
             return false;
         }
         Optional<StationMessage> stored = next.listener().poll();
         if (stored.isPresent()) {
             ready.addLast(next);
-            dispatch(next.station(), stored.get(), null);
+            dispatch(next.station().id(), stored.get(), Receipt.NONE);
         }
         return true;
     }
@@ -129,16 +210,23 @@ final class MessageDispatcher {
     void onDelivery(SourcePlan.Source source, Delivery delivery, StationMessage stored) {
         if (source.isShared()) {
             dispatchShared(Objects.requireNonNull(source.share()), stored, delivery);
-        } else if (!dispatch(source.station(), stored, delivery)) {
+        } else if (saved.includes(source.station().id(), stored)) {
             delivery.ack();
+        } else {
+            dispatch(source.station().id(), stored, Receipt.of(delivery));
         }
         updateMembers();
     }
 
     /// Sends one copy for all matching subscriptions, with the highest of their QoS.
-    ///
+    private void dispatch(long stationId, StationMessage stored, Receipt receipt) {
+        if (!tryDispatch(stationId, stored, receipt)) {
+            receipt.ack();
+        }
+    }
+
     /// @return false if the message is not for this client
-    private boolean dispatch(Station station, StationMessage stored, @Nullable Delivery delivery) {
+    private boolean tryDispatch(long stationId, StationMessage stored, Receipt receipt) {
         ApplicationMessage message =
                 ApplicationMessage.of(stored, scope.writer().isV5());
         if (!isDeliverable(message.topic())) {
@@ -148,8 +236,9 @@ final class MessageDispatcher {
         boolean retain = false;
         List<Integer> identifiers = List.of();
         for (MqttSubscription subscription : subscriptions.matching(message.topic())) {
-            if (subscription.covers(station.id(), stored)
-                    && !(subscription.noLocal() && stored.producer().equals(scope.name()))) {
+            boolean isMissed =
+                    Math.min(subscription.qos(), message.qos()) == 0 && isMissed(subscription, stationId, stored);
+            if (!isMissed && subscription.takes(stationId, stored, scope.name())) {
                 qos = Math.max(qos, Math.min(subscription.qos(), message.qos()));
                 retain |= subscription.retainAsPublished() && message.retain();
                 if (subscription.identifier() != 0) {
@@ -161,10 +250,21 @@ final class MessageDispatcher {
         if (qos < 0) {
             return false;
         }
-        MessagePosition position = delivery == null || stored.partition() == 0
+        MessagePosition position = !qos2.isDurable() || stored.partition() == 0
                 ? null
-                : new MessagePosition(station.id(), station.name(), stored.partition(), stored.sequence());
-        return outgoing.trySend(message, new PacketWriter.Options(qos, retain, identifiers), delivery, position);
+                : new MessagePosition(stationId, stored.station(), stored.partition(), stored.sequence());
+        return outgoing.trySend(message, new PacketWriter.Options(qos, retain, identifiers), receipt, position);
+    }
+
+    /// An offline session collects QoS 0 only from a station that existed when it subscribed. The time alone does not
+    /// decide, because it is from the leader's clock.
+    private boolean isMissed(MqttSubscription subscription, long stationId, StationMessage stored) {
+        List<Long> ends = backlogEnds.get(stationId);
+        return ends != null
+                && stored.partition() > 0
+                && stored.timeNanos() < connectedNanos
+                && stored.sequence() <= ends.get(stored.partition() - 1)
+                && (stored.station().equals(TopicAddress.DEFAULT_STATION) || subscription.isOlderThan(stationId));
     }
 
     private void dispatchShared(TopicFilter filter, StationMessage stored, Delivery delivery) {
@@ -180,7 +280,7 @@ final class MessageDispatcher {
         } else if (!outgoing.trySend(
                 message,
                 subscription.optionsFor(message, subscription.retainAsPublished() && message.retain()),
-                delivery,
+                Receipt.of(delivery),
                 null)) {
             delivery.giveUp("it exceeds the maximum packet size of MQTT client " + scope.name());
         }

@@ -349,10 +349,11 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
         drain();
         counters.onClosed(reason, error);
         services.statistics().countClients(isAccepted ? -1 : 0);
-        closeSocket();
+        // Its client ID must be free before the client hears of the end.
         if (session != null) {
             session.close();
         }
+        closeSocket();
     }
 
     /// Closing a socket with unread input resets it, and the client could lose the last packets. So the output ends

@@ -19,7 +19,7 @@ final class MqttLimits {
     /// The filters in a session's own record, and all that it may have below [#FEATURE_LEVEL].
     static final int RECORD_FILTERS = 256;
 
-    /// From this level on, every node reads the pages of a session and counts the members of shared subscriptions.
+    /// From this level on, every node reads a session's pages and saved messages, and counts shared members.
     static final int FEATURE_LEVEL = 6;
 
     static final int SESSION_PARTITIONS = 256;
@@ -30,6 +30,11 @@ final class MqttLimits {
 
     static final long SESSION_EXPIRY_SECONDS = TimeUnit.DAYS.toSeconds(14);
     static final int RETAINED_MESSAGES = 100_000;
+
+    // The copies of offline sessions' messages.
+    static final int SESSION_SAVED_MESSAGES = 1000;
+    static final int SAVED_MESSAGES = 100_000;
+    static final long SAVED_BYTES = 1L << 30;
 
     private MqttLimits() {}
 }

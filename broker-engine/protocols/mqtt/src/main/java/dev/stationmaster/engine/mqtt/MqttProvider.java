@@ -3,6 +3,7 @@ package dev.stationmaster.engine.mqtt;
 import dev.stationmaster.engine.protocolserver.ChannelProvider;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.protocolserver.ProtocolHost;
+import dev.stationmaster.engine.stationclient.TopicAddress;
 
 /// Provides MQTT. Thread-safe.
 public final class MqttProvider extends ChannelProvider<MqttServer> {
@@ -22,6 +23,11 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
     @Override
     public String name() {
         return "mqtt";
+    }
+
+    @Override
+    protected boolean hasStoredState(ProtocolHost node) {
+        return super.hasStoredState(node) || node.hasStation(TopicAddress.DEFAULT_STATION);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.netty.channel.Channel;
 public final class MqttServer implements ChannelServer {
     private final MqttServices services;
     private final SessionSweeper sweeper;
+    private final DefaultStationSweeper defaultStation;
 
     /// @param startNanos of the node
     MqttServer(ProtocolContext context, String anonymousUser, int inflightMax, long startNanos) {
@@ -32,6 +33,7 @@ public final class MqttServer implements ChannelServer {
                 cleanup,
                 shares,
                 new BrokerStatistics(index, retained, startNanos));
+        this.defaultStation = new DefaultStationSweeper(stations, index, sessions);
         this.sweeper = new SessionSweeper(index, sessions, stations.liveness());
     }
 
@@ -43,6 +45,7 @@ public final class MqttServer implements ChannelServer {
     @Override
     public void sweep() {
         services.cleanup().check();
+        defaultStation.sweep();
         sweeper.sweep();
     }
 }

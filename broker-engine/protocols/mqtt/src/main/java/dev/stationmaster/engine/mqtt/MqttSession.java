@@ -91,7 +91,8 @@ final class MqttSession implements ClientIdRegistry.Holder {
         SessionRecords.Revised persistent = session.isResumed() || expirySeconds > 0 ? session.stored() : null;
         Qos2State qos2 = new Qos2State(
                 scope, persistent == null ? "" : persistent.record().id(), session.packets());
-        MessageDispatcher dispatcher = new MessageDispatcher(scope, qos2, request.receiveMaximum());
+        MessageDispatcher dispatcher = new MessageDispatcher(
+                scope, qos2, request.receiveMaximum(), persistent == null ? null : persistent.record());
         SessionSubscriptions subscriptions = new SessionSubscriptions(
                 scope,
                 dispatcher,
@@ -106,9 +107,8 @@ final class MqttSession implements ClientIdRegistry.Holder {
                         expirySeconds == request.requestedExpirySeconds() ? -1 : expirySeconds,
                         services.packetBytesMax());
         connection.onAccepted();
-        dispatcher.outgoing().resume();
-        dispatcher.wake();
         subscriptions.start();
+        dispatcher.resume();
     }
 
     /// Any packet but CONNECT, after the CONNACK.
@@ -197,6 +197,7 @@ final class MqttSession implements ClientIdRegistry.Holder {
                 .drained()
                 .thenCompose(_ -> open.subscriptions().idle())
                 .thenRun(open.subscriptions()::close)
+                .thenCompose(_ -> open.dispatcher().suspend())
                 .thenCompose(_ -> open.qos2().save())
                 .exceptionally(_ -> null);
     }

@@ -34,6 +34,11 @@ record MqttSubscription(
                 : TimeUnit.NANOSECONDS.toMillis(message.timeNanos()) >= sinceMillis - CLOCK_SKEW_MILLIS;
     }
 
+    /// Whether a message that matches its filter is for the session of this name.
+    boolean takes(long stationId, StationMessage message, String session) {
+        return covers(stationId, message) && !(noLocal && message.producer().equals(session));
+    }
+
     /// Whether it was made before the station existed.
     boolean isOlderThan(long stationId) {
         return !starts.containsKey(stationId);

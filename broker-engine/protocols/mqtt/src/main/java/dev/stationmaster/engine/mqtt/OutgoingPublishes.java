@@ -1,9 +1,5 @@
 package dev.stationmaster.engine.mqtt;
 
-import dev.stationmaster.engine.stationclient.Delivery;
-import dev.stationmaster.engine.stationclient.Settlement;
-import dev.stationmaster.engine.stationclient.StationException;
-import dev.stationmaster.engine.stationclient.StationException.Kind;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Sends messages within the client's Receive Maximum, and settles their deliveries when it acknowledges them.
@@ -36,7 +33,12 @@ final class OutgoingPublishes {
     /// Messages of QoS 2 that an earlier connection sent, and that their group may deliver again.
     private final Map<MessagePosition, Integer> resendIds = new HashMap<>();
 
-    /// The same, if the client has confirmed their receipt.
+    /// Messages of QoS 1 that an earlier connection left unacknowledged, by position and by packet ID.
+    private final Map<MessagePosition, Integer> unacknowledgedIds = new HashMap<>();
+
+    private final Map<Integer, MessagePosition> unacknowledged = new HashMap<>();
+
+    /// Messages of QoS 2, if the client has confirmed their receipt.
     private final Set<MessagePosition> received = new HashSet<>();
 
     /// The packet IDs whose PUBREL waits for the cluster.
@@ -45,8 +47,17 @@ final class OutgoingPublishes {
     /// Random, so that a late PUBACK for the previous connection is unlikely to match a message of this one.
     private int lastPacketId;
 
-    /// @param delivery null if no group is waiting for the acknowledgement
-    private record InFlight(int qos, @Nullable Delivery delivery) {}
+    private int retainedInFlight;
+
+    /// @param position null if no source would deliver the message to this session again
+    private record InFlight(
+            int qos, Receipt receipt, @Nullable MessagePosition position) {
+        static final InFlight RELEASED = new InFlight(2, Receipt.NONE, null);
+
+        boolean isRetained() {
+            return position != null && position.inRetained();
+        }
+    }
 
     private record Queued(Runnable write, int bytes, CompletableFuture<Void> ready) {}
 
@@ -60,20 +71,46 @@ final class OutgoingPublishes {
         this.lastPacketId = qos2.isDurable() ? ThreadLocalRandom.current().nextInt(PACKET_ID_MAX) : 0;
     }
 
-    /// Continues the QoS 2 exchanges of the previous connection.
+    /// Continues the exchanges of the previous connection.
     void resume() {
+        unacknowledged.putAll(qos2.resume().unacknowledged());
+        unacknowledged.forEach((packetId, position) -> unacknowledgedIds.put(position, packetId));
         // A message that expired or left its station never comes again, and its packet ID must not stay taken.
         int excess = qos2.outgoing().size() - 2 * MqttLimits.RECEIVE_MAXIMUM;
         for (Map.Entry<Integer, Qos2State.Outgoing> exchange : qos2.outgoing().entrySet()) {
             MessagePosition position = exchange.getValue().position();
             if (excess-- > 0 || exchange.getValue().released() || position == null) {
                 Optional.ofNullable(position).ifPresent(received::add);
-                inFlight.put(exchange.getKey(), new InFlight(2, null));
+                inFlight.put(exchange.getKey(), InFlight.RELEASED);
                 writer.acknowledge(PacketWriter.PUBREL, exchange.getKey(), ReasonCode.SUCCESS, "");
             } else {
                 resendIds.put(position, exchange.getKey());
             }
         }
+    }
+
+    /// The messages that an earlier connection sent, and that are to be sent again.
+    Stream<MessagePosition> toResend() {
+        return Stream.concat(unacknowledgedIds.keySet().stream(), resendIds.keySet().stream());
+    }
+
+    /// By packet ID: the messages of QoS 1 that the next connection is to send again.
+    Map<Integer, MessagePosition> unacknowledged() {
+        Map<Integer, MessagePosition> positions = new HashMap<>();
+        inFlight.forEach((packetId, sent) -> {
+            if (sent.qos() == 1 && sent.position() != null) {
+                positions.put(packetId, sent.position());
+            }
+        });
+        // Some never come again, and must not pile up.
+        if (positions.size() + unacknowledged.size() <= MqttLimits.RECEIVE_MAXIMUM) {
+            positions.putAll(unacknowledged);
+        }
+        return positions;
+    }
+
+    boolean hasRetainedInFlight() {
+        return retainedInFlight > 0;
     }
 
     boolean hasRoom() {
@@ -85,21 +122,30 @@ final class OutgoingPublishes {
 
     /// Call only while [#hasRoom].
     ///
-    /// @param position null unless the session's own group delivered it
+    /// @param position null if no source would deliver the message to this session again
     /// @return false if the message exceeds the client's maximum packet size; the delivery is then not settled
     boolean trySend(
             ApplicationMessage message,
             PacketWriter.Options requested,
-            @Nullable Delivery delivery,
+            Receipt receipt,
             @Nullable MessagePosition position) {
-        if (delivery != null && position != null && !received.isEmpty() && received.remove(position)) {
-            delivery.ack();
+        if (position != null && !received.isEmpty() && received.remove(position)) {
+            receipt.ack();
             return true;
         }
-        Integer earlierId = position == null || resendIds.isEmpty() ? null : resendIds.remove(position);
+        Integer earlierId = null;
+        int qos = requested.qos();
+        if (position != null && !resendIds.isEmpty() && resendIds.containsKey(position)) {
+            earlierId = resendIds.remove(position);
+            qos = 2;
+        } else if (position != null && !unacknowledgedIds.isEmpty() && unacknowledgedIds.containsKey(position)) {
+            earlierId = unacknowledgedIds.remove(position);
+            unacknowledged.remove(earlierId);
+            qos = 1;
+        }
         PacketWriter.Options options = earlierId == null
                 ? requested
-                : new PacketWriter.Options(2, requested.retain(), requested.subscriptionIds());
+                : new PacketWriter.Options(qos, requested.retain(), requested.subscriptionIds());
         if (!writer.fits(message, options)) {
             connection.count(ReasonCode.PACKET_TOO_LARGE);
             return false;
@@ -107,13 +153,14 @@ final class OutgoingPublishes {
         int packetId = 0;
         if (options.qos() > 0) {
             packetId = earlierId == null ? nextPacketId() : earlierId;
-            inFlight.put(packetId, new InFlight(options.qos(), delivery));
+            InFlight sent = new InFlight(options.qos(), receipt, position);
+            inFlight.put(packetId, sent);
+            retainedInFlight += sent.isRetained() ? 1 : 0;
         }
         boolean mustSave = options.qos() == 2 && qos2.isDurable();
-        boolean isDuplicate = earlierId != null
-                || (options.qos() == 1 && position != null && delivery != null && delivery.count() > 1);
+        boolean isDuplicate = earlierId != null || (options.qos() == 1 && position != null && receipt.isRepeated());
         if (!mustSave && queue.isEmpty()) {
-            write(message, options, packetId, isDuplicate, delivery);
+            write(message, options, packetId, isDuplicate, receipt);
             return true;
         }
         if (mustSave) {
@@ -121,7 +168,7 @@ final class OutgoingPublishes {
         }
         int id = packetId;
         enqueue(new Queued(
-                () -> write(message, options, id, isDuplicate, delivery),
+                () -> write(message, options, id, isDuplicate, receipt),
                 message.payload().length + message.properties().size() + MqttLimits.TOPIC_BYTES,
                 mustSave ? qos2.save() : CompletableFuture.completedFuture(null)));
         return true;
@@ -132,11 +179,11 @@ final class OutgoingPublishes {
             PacketWriter.Options options,
             int packetId,
             boolean isDuplicate,
-            @Nullable Delivery delivery) {
+            Receipt receipt) {
         writer.publish(message, options, packetId, isDuplicate);
         connection.counters().onMessageSent(message.payload().length);
-        if (options.qos() == 0 && delivery != null) {
-            delivery.ack();
+        if (options.qos() == 0) {
+            receipt.ack();
         }
     }
 
@@ -157,6 +204,7 @@ final class OutgoingPublishes {
         do {
             lastPacketId = lastPacketId % PACKET_ID_MAX + 1;
         } while (inFlight.containsKey(lastPacketId)
+                || unacknowledged.containsKey(lastPacketId)
                 || (qos2.isDurable() && qos2.outgoing().containsKey(lastPacketId)));
         return lastPacketId;
     }
@@ -175,7 +223,7 @@ final class OutgoingPublishes {
         MessagePosition position = state == null ? null : state.position();
         if (position != null && resendIds.remove(position) != null) {
             received.add(position);
-            inFlight.put(packetId, new InFlight(2, null));
+            inFlight.put(packetId, InFlight.RELEASED);
         }
         InFlight sent = inFlight.get(packetId);
         if (sent == null || sent.qos() != 2) {
@@ -186,23 +234,12 @@ final class OutgoingPublishes {
             writer.acknowledge(PacketWriter.PUBREL, packetId, ReasonCode.SUCCESS, "");
         } else if (releasing.add(packetId)) {
             qos2.putOutgoing(packetId, new Qos2State.Outgoing(position, true));
-            whenSaved(qos2.save().thenCompose(_ -> confirm(sent.delivery())), () -> {
+            // The message must not come again once its packet ID is free.
+            whenSaved(qos2.save().thenCompose(_ -> sent.receipt().ackConfirmed()), () -> {
                 releasing.remove(packetId);
                 writer.acknowledge(PacketWriter.PUBREL, packetId, ReasonCode.SUCCESS, "");
             });
         }
-    }
-
-    /// The group must not deliver the message again once its packet ID is free.
-    private static CompletableFuture<Void> confirm(@Nullable Delivery delivery) {
-        if (delivery == null) {
-            return CompletableFuture.completedFuture(null);
-        }
-        // Any other failure means that it is settled already, or that the group is gone.
-        return delivery.settleConfirmed(Settlement.ACK, "")
-                .exceptionallyCompose(failure -> StationException.of(failure).kind() == Kind.UNAVAILABLE
-                        ? CompletableFuture.failedFuture(failure)
-                        : CompletableFuture.completedFuture(null));
     }
 
     /// A PUBCOMP.
@@ -215,11 +252,11 @@ final class OutgoingPublishes {
 
     private void finish(int packetId, InFlight sent, int reasonCode) {
         inFlight.remove(packetId);
-        Delivery delivery = sent.delivery();
-        if (delivery != null && reasonCode >= ReasonCode.FIRST_FAILURE) {
-            delivery.giveUp("rejected by an MQTT client with reason code 0x" + Integer.toHexString(reasonCode));
-        } else if (delivery != null) {
-            delivery.ack();
+        retainedInFlight -= sent.isRetained() ? 1 : 0;
+        if (reasonCode >= ReasonCode.FIRST_FAILURE) {
+            sent.receipt().reject("rejected by an MQTT client with reason code 0x" + Integer.toHexString(reasonCode));
+        } else {
+            sent.receipt().ack();
         }
         if (sent.qos() == 2 && qos2.isDurable()) {
             qos2.endOutgoing(packetId);

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ final class Qos2State {
     private final BitSet releasedSinceResume = new BitSet(0);
     private long[] generations = new long[0];
     private long[] generationsAtResume = generations;
+    private ResumeState resume = ResumeState.NONE;
     private long revision = RecordTable.ANY;
 
     // One bit for each counter whose value is not durable yet.
@@ -62,7 +64,8 @@ final class Qos2State {
             String session,
             long[] generations,
             Map<Integer, Incoming> incoming,
-            Map<Integer, Outgoing> outgoing) {}
+            Map<Integer, Outgoing> outgoing,
+            @Nullable ResumeState resume) {}
 
     /// @param sessionId `""` unless the session is persistent
     Qos2State(SessionScope scope, String sessionId, Optional<StoredRecord> stored) {
@@ -78,6 +81,7 @@ final class Qos2State {
                 generations = generationsAtResume.clone();
                 incoming.putAll(image.incoming());
                 outgoing.putAll(image.outgoing());
+                resume = Objects.requireNonNullElse(image.resume(), ResumeState.NONE);
             }
         }
     }
@@ -150,6 +154,16 @@ final class Qos2State {
         hasChanged |= outgoing.remove(packetId) != null;
     }
 
+    ResumeState resume() {
+        return resume;
+    }
+
+    /// It shares the record, and is saved with it.
+    void setResume(ResumeState state) {
+        hasChanged |= !state.equals(resume);
+        resume = state;
+    }
+
     /// Completes when the state as of now is durable. The futures complete in the order of the calls.
     CompletableFuture<Void> save() {
         RecordTable records = table;
@@ -173,7 +187,8 @@ final class Qos2State {
         CompletableFuture<Long> written = hasChanged
                 ? records.put(
                         key,
-                        RecordJson.write(new Image(RecordJson.VERSION, sessionId, generations, incoming, outgoing)),
+                        RecordJson.write(
+                                new Image(RecordJson.VERSION, sessionId, generations, incoming, outgoing, resume)),
                         revision)
                 : CompletableFuture.completedFuture(revision);
         hasChanged = false;

@@ -177,6 +177,10 @@ final class RetainedMessages {
         }
     }
 
+    CompletableFuture<Long> lastRevision() {
+        return table.lastRevision();
+    }
+
     CompletableFuture<RecordTable.Page> page(TopicFilter filter, long afterRevision) {
         return table.page(filter.pattern(), afterRevision);
     }

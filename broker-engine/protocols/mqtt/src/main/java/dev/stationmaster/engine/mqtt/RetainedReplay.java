@@ -6,10 +6,14 @@ import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,17 +38,29 @@ final class RetainedReplay {
 
     private final Map<TopicFilter, Future<?>> secondPasses = new HashMap<>();
 
-    record Match(ApplicationMessage message, MqttSubscription subscription) {}
+    record Match(ApplicationMessage message, MqttSubscription subscription, MessagePosition position) {}
 
     private static final class Pass {
         final MqttSubscription subscription;
         final boolean isSecond;
+
+        /// A later record is skipped if its message reaches the subscription anyway.
+        final long lastRevision;
+
         final ArrayDeque<StoredRecord> page = new ArrayDeque<>(1);
         long through;
         boolean isReading;
         boolean isLastPage;
 
-        Pass(MqttSubscription subscription, boolean isSecond, long through) {
+        /// The last revision that was sent or skipped, also by an earlier connection.
+        long sent;
+
+        /// Null unless it continues an earlier connection's pass: the revisions that were not acknowledged.
+        @Nullable
+        Set<Long> unacknowledged;
+
+        Pass(MqttSubscription subscription, boolean isSecond, long through, long lastRevision) {
+            this.lastRevision = lastRevision;
             this.subscription = subscription;
             this.isSecond = isSecond;
             this.through = through;
@@ -58,9 +74,41 @@ final class RetainedReplay {
         this.onProgress = onProgress;
     }
 
-    void start(MqttSubscription subscription) {
+    /// @param lastRevision of the table when the client subscribed
+    void start(MqttSubscription subscription, long lastRevision) {
         cancel(subscription.filter());
-        passes.put(subscription.filter(), new Pass(subscription, false, 0));
+        passes.put(subscription.filter(), new Pass(subscription, false, 0, lastRevision));
+    }
+
+    /// Continues what the previous connection left unfinished.
+    ///
+    /// @param unfinished as [#unfinished] returned it
+    void resume(SubscriptionIndex subscriptions, Map<String, Long> unfinished, Stream<MessagePosition> toResend) {
+        Map<String, Set<Long>> revisions = new LinkedHashMap<>();
+        toResend.filter(MessagePosition::inRetained)
+                .forEach(at -> revisions
+                        .computeIfAbsent(at.station(), _ -> new HashSet<>())
+                        .add(at.sequence()));
+        unfinished.keySet().forEach(filter -> revisions.putIfAbsent(filter, Set.of()));
+        revisions.forEach((filter, unacknowledged) -> {
+            MqttSubscription subscription = subscriptions.get(filter);
+            if (subscription != null) {
+                long sent = unfinished.getOrDefault(filter, Long.MAX_VALUE);
+                long after =
+                        unacknowledged.stream().map(revision -> revision - 1).reduce(sent, Math::min);
+                Pass pass = new Pass(subscription, false, after, 0);
+                pass.sent = sent;
+                pass.unacknowledged = unacknowledged;
+                passes.put(subscription.filter(), pass);
+            }
+        });
+    }
+
+    /// By the text of each filter with QoS 1 or 2 that has more to send: the last revision that was sent.
+    Map<String, Long> unfinished() {
+        return passes.values().stream()
+                .filter(pass -> !pass.isSecond && pass.subscription.qos() > 0 && pass.sent != Long.MAX_VALUE)
+                .collect(Collectors.toMap(pass -> pass.subscription.filter().text(), pass -> pass.sent));
     }
 
     void cancel(TopicFilter filter) {
@@ -84,8 +132,10 @@ final class RetainedReplay {
             StoredRecord next = pass.page.pollFirst();
             if (next != null) {
                 ApplicationMessage message = deliverable(pass, next);
+                pass.sent = Math.max(pass.sent, next.revision());
                 if (message != null) {
-                    return new Match(message, pass.subscription);
+                    MessagePosition position = MessagePosition.ofRetained(pass.subscription.filter(), next.revision());
+                    return new Match(message, pass.subscription, position);
                 }
             } else if (pass.isLastPage) {
                 finish(pass);
@@ -120,10 +170,10 @@ final class RetainedReplay {
     private void finish(Pass pass) {
         TopicFilter filter = pass.subscription.filter();
         passes.remove(filter);
-        if (!pass.isSecond) {
+        if (!pass.isSecond && pass.unacknowledged == null) {
             Runnable second = () -> {
                 secondPasses.remove(filter);
-                passes.put(filter, new Pass(pass.subscription, true, pass.through));
+                passes.put(filter, new Pass(pass.subscription, true, pass.through, 0));
                 onProgress.run();
             };
             secondPasses.put(filter, scope.loop().schedule(second, SECOND_PASS_MILLIS, TimeUnit.MILLISECONDS));
@@ -149,7 +199,19 @@ final class RetainedReplay {
                 || scope.services().cleanup().isDeleted(at)
                 || client.station(at.station()).filter(Station::isAckBased).isPresent()
                 || (message.expiresAtMillis() != 0 && message.expiresAtMillis() <= System.currentTimeMillis())
-                || (pass.isSecond && !pass.subscription.startsAfter(at.stationId(), at.partition(), at.sequence()));
+                || !isDue(pass, stored.revision(), record);
         return isSkipped ? null : message;
+    }
+
+    private static boolean isDue(Pass pass, long revision, RetainedMessages.Retained record) {
+        MessagePosition at = record.position();
+        boolean isOlder = pass.subscription.startsAfter(at.stationId(), at.partition(), at.sequence());
+        if (pass.unacknowledged == null) {
+            return isOlder || revision <= pass.lastRevision;
+        }
+        // A newer message of QoS 1 or 2 is in the session's backlog.
+        return pass.unacknowledged.contains(revision)
+                || (revision > pass.sent
+                        && (isOlder || record.message().qos() == 0 || pass.subscription.isOlderThan(at.stationId())));
     }
 }

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.mqtt;
 
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param id differs from that of an earlier session with the same client ID
 /// @param stations the names, by ID, of those on which it may have a group
+/// @param saved null unless some of its backlog was ever copied to [SavedMessage]s
 record SessionRecord(
         int version,
         String id,
@@ -19,7 +21,8 @@ record SessionRecord(
         Presence presence,
         @Nullable Will will,
         List<MqttSubscription> subscriptions,
-        Map<Long, String> stations) {
+        Map<Long, String> stations,
+        @Nullable Saved saved) {
 
     enum State {
         CONNECTED,
@@ -50,6 +53,27 @@ record SessionRecord(
         }
     }
 
+    /// How far the copies replace what its group on the default station delivers.
+    ///
+    /// @param through by partition number, the last sequence
+    record Saved(long stationId, Map<Integer, Long> through) {
+        long through(long station, int partition) {
+            return station == stationId ? through.getOrDefault(partition, 0L) : 0;
+        }
+    }
+
+    SessionRecord(
+            int version,
+            String id,
+            String clientId,
+            String user,
+            Presence presence,
+            @Nullable Will will,
+            List<MqttSubscription> subscriptions,
+            Map<Long, String> stations) {
+        this(version, id, clientId, user, presence, will, subscriptions, stations, null);
+    }
+
     static SessionRecord parse(StoredRecord stored) {
         return RecordJson.read(stored.key(), stored.value(), SessionRecord.class);
     }
@@ -62,11 +86,23 @@ record SessionRecord(
     }
 
     SessionRecord with(Presence nextPresence, @Nullable Will nextWill) {
-        return new SessionRecord(version, id, clientId, user, nextPresence, nextWill, subscriptions, stations);
+        return new SessionRecord(version, id, clientId, user, nextPresence, nextWill, subscriptions, stations, saved);
+    }
+
+    long savedThrough(long stationId, int partition) {
+        return saved == null ? 0 : saved.through(stationId, partition);
+    }
+
+    SessionRecord withSavedThrough(long stationId, int partition, long sequence) {
+        Map<Integer, Long> through =
+                new HashMap<>(saved != null && saved.stationId() == stationId ? saved.through() : Map.of());
+        through.put(partition, sequence);
+        return new SessionRecord(
+                version, id, clientId, user, presence, will, subscriptions, stations, new Saved(stationId, through));
     }
 
     SessionRecord withSubscriptions(Collection<MqttSubscription> current, Map<Long, String> withGroups) {
         return new SessionRecord(
-                version, id, clientId, user, presence, will, List.copyOf(current), Map.copyOf(withGroups));
+                version, id, clientId, user, presence, will, List.copyOf(current), Map.copyOf(withGroups), saved);
     }
 }

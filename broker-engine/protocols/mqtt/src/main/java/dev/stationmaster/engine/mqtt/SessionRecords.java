@@ -13,6 +13,7 @@ import dev.stationmaster.engine.stationclient.StationException.Kind;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -248,11 +249,19 @@ final class SessionRecords {
                 StoredSubscriptions.readPages(subscriptions, name, record).reversed()) {
             await(subscriptions.delete(page.key(), page.revision()));
         }
+        RecordTable saved = stations.table(SavedMessage.TABLE);
+        List<CompletableFuture<Long>> deletions = new ArrayList<>();
+        if (!record.stations().isEmpty() || record.saved() != null) {
+            SavedMessage.forEach(saved, name, record, copy -> deletions.add(saved.delete(copy.key(), RecordTable.ANY)));
+        }
+        deletions.forEach(BlockingCalls::await);
         await(table.delete(name, current));
         record.sharedFilters().forEach(shares::onMemberGone);
     }
 
-    private @Nullable Revised find(String name) {
+    /// Blocks.
+    @Nullable
+    Revised find(String name) {
         return await(table.get(name))
                 .map(stored -> new Revised(SessionRecord.parse(stored), stored.revision()))
                 .orElse(null);

@@ -131,13 +131,25 @@ final class SessionSources {
         for (Source source : plan.sources().values()) {
             Open present = open.get(source.key());
             if (present == null) {
-                changes.add(open(source, isCatchUp && mustCatchUp(source), isCatchUp && mustWait(source)));
+                changes.add(isCatchUp ? catchUp(source) : open(source, false, false));
             } else if (!present.source.keys().equals(source.keys())) {
                 changes.add(update(present, source));
             }
         }
         return CompletableFuture.allOf(changes.toArray(CompletableFuture<?>[]::new))
                 .thenRun(barrier::run);
+    }
+
+    private CompletableFuture<Void> catchUp(Source source) {
+        boolean fromStart = mustCatchUp(source);
+        boolean isHeld = mustWait(source);
+        if (!isPersistent || source.isShared() || !(isHeld || source.isDefault())) {
+            return open(source, fromStart, isHeld);
+        }
+        return client.lastSequences(source.station().name()).thenCompose(last -> {
+            dispatcher.onBacklogEnd(source.station().id(), last);
+            return open(source, fromStart, isHeld);
+        });
     }
 
     /// The members of a shared group do not check where their subscriptions start.

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.session.SessionReport;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.TopicAddress;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -156,10 +157,18 @@ final class SessionSubscriptions {
         return joinShares(added)
                 .thenCompose(_ -> save())
                 .thenCompose(_ -> sources.apply(plan, false))
-                .thenCompose(_ -> readLastSequences(plan, added, lastSequences))
-                .thenCompose(_ -> {
-                    accepted.forEach(
-                            (filter, entry) -> activate(filter, entry, request.identifier(), plan, lastSequences));
+                .thenCompose(_ -> readLastSequences(plan, added, lastSequences)
+                        .thenCombine(readLastRevision(accepted.values()), (_, lastRevision) -> lastRevision))
+                .thenCompose(lastRevision -> {
+                    accepted.forEach((filter, entry) -> {
+                        boolean wantsRetained = !filter.isShared() && entry.wantsRetained(added.contains(filter));
+                        MqttSubscription subscription =
+                                activate(filter, entry, request.identifier(), plan, lastSequences);
+                        dispatcher.statistics().add(subscription, wantsRetained);
+                        if (wantsRetained) {
+                            dispatcher.replayRetained(subscription, lastRevision);
+                        }
+                    });
                     report();
                     return save();
                 })
@@ -205,7 +214,13 @@ final class SessionSubscriptions {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    private void activate(
+    private CompletableFuture<Long> readLastRevision(Collection<SubscribeRequest.Entry> entries) {
+        return entries.stream().anyMatch(entry -> entry.wantsRetained(true))
+                ? client.onExecutor(scope.services().retained().lastRevision())
+                : CompletableFuture.completedFuture(0L);
+    }
+
+    private MqttSubscription activate(
             TopicFilter filter,
             SubscribeRequest.Entry entry,
             int identifier,
@@ -228,10 +243,7 @@ final class SessionSubscriptions {
         if (stored != null) {
             stored.put(subscription);
         }
-        dispatcher.statistics().add(subscription, entry.wantsRetained(replaced == null));
-        if (!filter.isShared() && entry.wantsRetained(replaced == null)) {
-            dispatcher.retained().start(subscription);
-        }
+        return subscription;
     }
 
     private void deactivate(TopicFilter filter) {

@@ -212,16 +212,19 @@ final class SourcePlan {
     }
 
     private Optional<Source> defaultSource(Set<String> patterns, @Nullable TopicFilter share) {
-        return defaultStation().map(station -> {
-            Set<KeyFilter> keys = new LinkedHashSet<>();
-            for (String pattern : patterns) {
-                keys.add(KeyFilter.of(pattern));
-                if (new TopicFilter("", pattern).matches(TopicAddress.DEFAULT_STATION)) {
-                    keys.add(KeyFilter.WITHOUT_KEY);
-                }
+        return defaultStation().map(station -> source(station, defaultKeys(patterns), share));
+    }
+
+    /// What the patterns select in the default station.
+    static Set<KeyFilter> defaultKeys(Set<String> patterns) {
+        Set<KeyFilter> keys = new LinkedHashSet<>();
+        for (String pattern : patterns) {
+            keys.add(KeyFilter.of(pattern));
+            if (new TopicFilter("", pattern).matches(TopicAddress.DEFAULT_STATION)) {
+                keys.add(KeyFilter.WITHOUT_KEY);
             }
-            return source(station, keys, share);
-        });
+        }
+        return keys;
     }
 
     private static Source source(Station station, Set<KeyFilter> keys, @Nullable TopicFilter share) {

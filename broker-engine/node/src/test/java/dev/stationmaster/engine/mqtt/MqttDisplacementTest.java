@@ -1,0 +1,153 @@
+package dev.stationmaster.engine.mqtt;
+
+import static dev.stationmaster.engine.mqtt.MqttTestClient.message;
+import static dev.stationmaster.engine.mqtt.MqttTestClient.numbers;
+import static dev.stationmaster.engine.mqtt.MqttTestClient.v3;
+import static dev.stationmaster.engine.mqtt.MqttTestClient.v5;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.engine.boot.ProtocolCluster;
+import dev.stationmaster.engine.stationclient.PartitionLog;
+import dev.stationmaster.engine.stationclient.RecordTable;
+import dev.stationmaster.engine.stationclient.StationServices;
+import dev.stationmaster.engine.stationclient.StoredRecord;
+import dev.stationmaster.testing.IntegrationTest;
+import io.netty.handler.codec.mqtt.MqttProperties;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Topics that share a default station of 100 messages, on one node.
+@IntegrationTest
+class MqttDisplacementTest extends MqttClusterSupport {
+    private static final int CAPACITY = 100;
+
+    private static ProtocolCluster cluster;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        cluster = ProtocolCluster.start(folder, 1);
+        Map<String, Object> station = Map.of(
+                "name",
+                "mqtt",
+                "username",
+                ProtocolCluster.ROOT,
+                "retention_type",
+                "messages",
+                "retention_value",
+                CAPACITY,
+                "partitions_number",
+                1);
+        assertThat(cluster.request("$memphis_station_creations", station)).isEmpty();
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Override
+    ProtocolCluster cluster() {
+        return cluster;
+    }
+
+    private static List<StoredRecord> saved(String session) {
+        return cluster.services(1)
+                .table(SavedMessage.TABLE)
+                .page(session + "/#", 0)
+                .join()
+                .records();
+    }
+
+    private static void flood(MqttTestClient camera, int count) throws IOException {
+        for (int i = 1; i < count; i++) {
+            camera.publish(message("camera", "picture", 0));
+        }
+        camera.publish("camera", "last");
+    }
+
+    /// Subscribes, goes offline, and has two commands saved while the station still has them.
+    private MqttTestClient sleepWithCommands(String id) throws Exception {
+        MqttTestClient device = connect(v3(id).cleanSession(false));
+        device.subscribe(id + "/set", 2);
+        MqttTestClient control = connect(v5(""));
+        control.publish(id + "/set", "received");
+        device.take(1);
+        device.disconnect();
+        control.publish(id + "/set", "first");
+        control.publish(message(id + "/set", "missed", 0));
+        control.publish(message(id + "/set", "second", 2));
+        flood(control, CAPACITY * 3 / 4);
+        RecordTable sessions = cluster.services(1).table(SessionRecords.TABLE);
+        eventually()
+                .until(() ->
+                        SessionRecord.parse(sessions.get("mqtt-" + id).join().orElseThrow())
+                                        .saved()
+                                != null);
+        return control;
+    }
+
+    @Test
+    void otherTopicsDoNotDisplaceTheCommandsOfASleepingDevice() throws Exception {
+        MqttTestClient control = sleepWithCommands("lock");
+
+        flood(control, 2 * CAPACITY);
+        control.publish("lock/set", "third");
+
+        assertThat(connect(v3("lock").cleanSession(false)).take(3)).containsExactly("first", "second", "third");
+        eventually().until(() -> saved("mqtt-lock").isEmpty());
+    }
+
+    @Test
+    void aSavedMessageThatIsStillInTheStationArrivesOnce() throws Exception {
+        MqttTestClient control = sleepWithCommands("valve");
+
+        MqttTestClient device = connect(v3("valve").cleanSession(false));
+        control.publish("valve/set", "third");
+
+        assertThat(device.take(3)).containsExactly("first", "second", "third");
+    }
+
+    @Test
+    void savedMessagesEndWithTheirSession() throws Exception {
+        sleepWithCommands("pump");
+        assertThat(saved("mqtt-pump")).hasSize(2);
+
+        connect(v3("pump"));
+
+        assertThat(saved("mqtt-pump")).isEmpty();
+    }
+
+    @Test
+    void usedReplyTopicsAreRemovedButSchedulesStay() throws Exception {
+        StationServices stations = cluster.services(1);
+        MqttTestClient server = connect(v5(""));
+        flood(server, CAPACITY);
+        MqttProperties later = numbers();
+        later.add(new MqttProperties.UserProperty("Nats-Schedule", "@at 2100-01-01T00:00:00Z"));
+        assertThat(server.publish(message("reminder", "later", 1).properties(later)))
+                .isZero();
+        PartitionLog log = stations.partitionsOf("mqtt").getFirst();
+        long schedule = log.usage().lastSequence();
+        for (int i = 0; i < CAPACITY - 10; i++) {
+            server.publish("reply/" + i, "ok");
+        }
+        // Without sessions, it needs nothing that would save them.
+        SessionIndex none = new SessionIndex(null);
+
+        new DefaultStationSweeper(stations, none, null).sweep(60);
+
+        assertThat(log.usage().topics()).isBetween(40L, 60L);
+        assertThat(cluster.nats()
+                        .jetStreamManagement()
+                        .getMessage("mqtt$1", schedule)
+                        .getData())
+                .asString()
+                .isEqualTo("later");
+    }
+}
