@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionRoles;
 import dev.stationmaster.gateway.contract.ConnectionsView;
@@ -23,7 +24,9 @@ final class ConnectionLines {
                         row.node(),
                         row.id(),
                         row.internal() ? "(internal)" : row.user(),
-                        row.sdk(),
+                        row.vhost().isEmpty() || row.vhost().equals("/")
+                                ? row.sdk()
+                                : row.sdk() + " (" + row.vhost() + ")",
                         row.address(),
                         row.rates() == null ? "-" : rate(row.rates().inMessages()),
                         row.rates() == null ? "-" : rate(row.rates().outMessages()),
@@ -78,12 +81,18 @@ final class ConnectionLines {
                 DETAIL.formatted("SDK", orDash(row.sdk())),
                 DETAIL.formatted("Address", row.address()),
                 DETAIL.formatted("Since", time(row.sinceMillis()))));
+        if (!row.vhost().isEmpty()) {
+            lines.add(DETAIL.formatted("Virtual host", row.vhost()));
+        }
         for (ConnectionRoles.Producer producer : row.roles().producers()) {
-            lines.add(DETAIL.formatted("Producer", orDash(producer.name()) + " on " + producer.station()));
+            lines.add(DETAIL.formatted(
+                    "Producer", orDash(producer.name()) + " on " + StationName.queueLabel(producer.station())));
         }
         for (ConnectionRoles.Member member : row.roles().members()) {
             lines.add(DETAIL.formatted(
-                    "Member", orDash(member.name()) + " of group " + member.group() + " on " + member.station()));
+                    "Member",
+                    orDash(member.name()) + " of group " + member.group() + " on "
+                            + StationName.queueLabel(member.station())));
         }
         List<ConnectionsView.Subscription> subscriptions =
                 row.subscriptionList() == null ? List.of() : row.subscriptionList();
@@ -92,7 +101,7 @@ final class ConnectionLines {
                     "Subscription",
                     each.subject()
                             + (each.queue().isEmpty() ? "" : " in group " + each.queue())
-                            + (each.station().isEmpty() ? "" : " on " + each.station())));
+                            + (each.station().isEmpty() ? "" : " on " + StationName.queueLabel(each.station()))));
         }
         if (subscriptions.size() < row.subscriptions()) {
             lines.add(String.format(

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.ingest.BinaryMessageIds;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
+import dev.stationmaster.engine.message.TopicKeys;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -68,6 +69,7 @@ public final class MessageHeaders {
             ownId(publication).ifPresent(id -> headers.add(BinaryMessageIds.scopedCopy(idScope, id)));
         }
         headers.addAll(timing);
+        publication.queue().addTo(headers);
         if (publication.expiresAtMillis() != 0 && !TimingProperties.schedules(timing)) {
             headers.add(new Header(EXPIRES, Long.toString(publication.expiresAtMillis())));
         }

@@ -78,6 +78,10 @@ public final class StationClient {
         return admin;
     }
 
+    public QueueAdministration queues() {
+        return new QueueAdministration(backend);
+    }
+
     /// @param name of a station, or of anything else that roles name, such as an exchange
     public boolean mayRead(String name) {
         return backend.access().mayRead(identity, name);
@@ -85,6 +89,22 @@ public final class StationClient {
 
     public boolean mayWrite(String name) {
         return backend.access().mayWrite(identity, name);
+    }
+
+    /// Whether the user's role allows some name that begins with the prefix, which is in lower case.
+    public boolean mayUseAnyUnder(String prefix) {
+        return backend.access()
+                .role(identity)
+                .map(role -> role.hasAnyUnder(prefix))
+                .orElse(true);
+    }
+
+    /// Whether the user's role allows some name that does not begin with the prefix.
+    public boolean mayUseAnyOutside(String prefix) {
+        return backend.access()
+                .role(identity)
+                .map(role -> role.hasAnyOutside(prefix))
+                .orElse(true);
     }
 
     public boolean userExists(String user) {

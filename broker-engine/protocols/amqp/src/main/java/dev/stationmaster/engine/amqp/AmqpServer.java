@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.contract.AmqpRequests;
+import dev.stationmaster.engine.contract.QueueListing;
 import dev.stationmaster.engine.protocolserver.ChannelServer;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.stationclient.BlockingCalls;
@@ -20,6 +21,9 @@ public final class AmqpServer implements ChannelServer {
 
     private final AmqpServices services;
     private final Sweeper sweeper;
+    private final GroupQueueMigration migration;
+    private final QueuePolicyMigration policyMigration;
+    private final ApiPublisher publisher;
     private final StoredTopology stored;
     private final CompletableFuture<Void> loaded;
 
@@ -29,20 +33,27 @@ public final class AmqpServer implements ChannelServer {
         StationClient node = stations.openDetached("", PROTOCOL, PROTOCOL);
         RecordTable table = stations.table(TABLE);
         Topology topology = new Topology();
-        TopologyStore store = new TopologyStore(table, topology);
+        TopologyStore store = new TopologyStore(table, topology, stations);
+        ExchangeCounters counters = ExchangeCounters.start(context, topology);
         this.services = new AmqpServices(
                 context,
                 node,
                 topology,
                 store,
-                new MessageRouter(topology, stations, node),
+                new MessageRouter(topology, stations, node, counters),
+                counters,
                 new QueueLifecycle(topology, store, node, stations),
                 new QueueUsage(stations),
+                new TransactionBudget(),
                 stations.newReplyInboxes());
         this.sweeper = new Sweeper(services);
+        this.migration = new GroupQueueMigration(services);
+        this.policyMigration = new QueuePolicyMigration(services);
+        this.publisher = new ApiPublisher(services);
         this.stored = new StoredTopology(services, table);
         table.view().observe(topology);
         this.loaded = table.view().loaded();
+        loaded.thenRun(() -> stations.serveEvictions(new DeadLetterRouter(services, node)));
     }
 
     @Override
@@ -54,6 +65,8 @@ public final class AmqpServer implements ChannelServer {
     public synchronized void sweep() {
         if (loaded.isDone()) {
             sweeper.sweep();
+            migration.sweep();
+            policyMigration.sweep();
         }
     }
 
@@ -61,6 +74,25 @@ public final class AmqpServer implements ChannelServer {
     /// this node knows the bindings.
     public CompletableFuture<TopicRouter> topicRouter() {
         return loaded.thenApply(_ -> services.router());
+    }
+
+    /// Blocks until this node knows the topology.
+    QueueListing listQueues(QueueListing.Request request) {
+        BlockingCalls.await(loaded.thenApply(_ -> true));
+        return QueueListings.page(services.topology().queues(), request);
+    }
+
+    ExchangeCounters counters() {
+        return services.counters();
+    }
+
+    ApiPublisher publisher() {
+        return publisher;
+    }
+
+    /// Blocks until this node knows the topology.
+    AmqpServices loadedServices() {
+        return BlockingCalls.await(loaded.thenApply(_ -> services));
     }
 
     StoredTopology stored() {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.session.ProtocolMeters.Refusal;
 import dev.stationmaster.engine.stationclient.PublishResult;
 import dev.stationmaster.engine.stationclient.StationException;
 import java.util.ArrayDeque;
@@ -15,6 +16,8 @@ final class Confirms {
     private final AmqpChannel channel;
     private final ArrayDeque<InFlight> inFlight = new ArrayDeque<>(1);
     private boolean isEnabled;
+    private boolean isTransactional;
+    private boolean hasClosedChannel;
     private long lastNumber;
     private long storedThrough;
     private long sentThrough;
@@ -22,7 +25,7 @@ final class Confirms {
     private @Nullable CompletableFuture<Void> drained;
 
     /// One message.
-    final class InFlight {
+    final class InFlight implements CopyResults {
         /// 0 without confirm mode.
         private final long number;
 
@@ -35,14 +38,14 @@ final class Confirms {
             this.number = number;
         }
 
-        /// @return takes the result of one more copy
-        Consumer<PublishResult> expect(Queue queue) {
+        @Override
+        public Consumer<PublishResult> expect(Queue queue) {
             awaited++;
             return result -> onResult(queue, result);
         }
 
-        /// No more copies follow.
-        void seal() {
+        @Override
+        public void seal() {
             if (--awaited == 0) {
                 drain();
             }
@@ -62,17 +65,35 @@ final class Confirms {
             if (refused.kind() == StationException.Kind.NOT_FOUND && isDeleted(queue)) {
                 return;
             }
+            if (refused.equals(QueueCopy.REJECTED)) {
+                onRejected(queue);
+                return;
+            }
             if (refused.kind() == StationException.Kind.LIMIT) {
                 scope.gate().onStorageFull(refused.reason());
             }
             fail(refused.kind(), "a message was not stored: " + refused.reason());
         }
 
+        /// The queue's owner asked for this, so as in RabbitMQ a publisher without confirms is not interrupted.
+        private void onRejected(Queue queue) {
+            if (number != 0 || isTransactional) {
+                fail(AmqpException.limit(
+                        ReplyCode.PRECONDITION_FAILED, "partial tx completion: queue '" + queue.name() + "' is full"));
+            } else {
+                scope.counters().countRefusal(Refusal.LIMIT);
+            }
+        }
+
         private void fail(StationException.Kind kind, String reason) {
+            fail(AmqpException.of(kind, reason));
+        }
+
+        private void fail(AmqpException failure) {
             hasFailed = true;
-            AmqpException failure = AmqpException.of(kind, reason);
             if (number == 0) {
-                channel.fail(failure, MethodCodec.BASIC_PUBLISH);
+                hasClosedChannel = true;
+                channel.fail(failure, isTransactional ? MethodCodec.TX_COMMIT : MethodCodec.BASIC_PUBLISH);
             } else {
                 failure.refusal().ifPresent(scope.counters()::countRefusal);
             }
@@ -85,7 +106,22 @@ final class Confirms {
     }
 
     void enable() {
+        if (isTransactional) {
+            throw AmqpException.precondition("cannot switch from tx to confirm mode");
+        }
         isEnabled = true;
+    }
+
+    void enableTransactions() {
+        if (isEnabled) {
+            throw AmqpException.precondition("cannot switch from confirm to tx mode");
+        }
+        isTransactional = true;
+    }
+
+    /// Whether a message was not stored, which closed the channel or its connection.
+    boolean hasClosedChannel() {
+        return hasClosedChannel;
     }
 
     InFlight begin() {

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 /// What the channels of one logged-in connection share. Confined to its event loop.
 record ConnectionScope(
         AmqpServices services,
+        VirtualHost host,
         StationClient client,
         ProtocolConnection counters,
         FrameWriter out,
@@ -18,7 +19,8 @@ record ConnectionScope(
         QueueDeclarations queues,
         ExchangeDeclarations exchanges,
         Set<QueueMember> members,
-        boolean wantsCancelNotice) {
+        boolean wantsCancelNotice,
+        boolean wantsChannelPrefetch) {
 
     static ConnectionScope of(
             AmqpServices services,
@@ -31,6 +33,7 @@ record ConnectionScope(
         ExchangeDeclarations exchanges = new ExchangeDeclarations(services, client, queues);
         return new ConnectionScope(
                 services,
+                handshake.host(),
                 client,
                 counters,
                 out,
@@ -38,7 +41,8 @@ record ConnectionScope(
                 queues,
                 exchanges,
                 new LinkedHashSet<>(),
-                handshake.wantsCancelNotice());
+                handshake.wantsCancelNotice(),
+                handshake.wantsChannelPrefetch());
     }
 
     /// Runs a declaration, and completes on the event loop.

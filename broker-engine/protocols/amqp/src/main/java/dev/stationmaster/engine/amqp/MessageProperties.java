@@ -125,9 +125,26 @@ final class MessageProperties {
                 table);
     }
 
+    /// 0 if it is absent.
+    int priority() {
+        byte[] value = values.get(Property.PRIORITY);
+        return value == null ? 0 : Byte.toUnsignedInt(value[0]);
+    }
+
+    /// @param property not the headers
+    MessageProperties without(Property property) {
+        Map<Property, byte[]> changed = new EnumMap<>(values);
+        changed.remove(property);
+        return of(changed, headers);
+    }
+
     private MessageProperties with(Property property, byte[] value, FieldTable table) {
         Map<Property, byte[]> changed = new EnumMap<>(values);
         changed.put(property, value);
+        return of(changed, table);
+    }
+
+    private static MessageProperties of(Map<Property, byte[]> changed, FieldTable table) {
         int flags = changed.keySet().stream().mapToInt(present -> present.flag).sum();
         ByteBuf out = Unpooled.buffer().writeShort(flags);
         changed.values().forEach(out::writeBytes);

@@ -8,7 +8,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,7 +19,14 @@ final class TopologyFormat {
     static final String QUEUE = "queue/";
     static final String BINDING = "binding/";
 
+    /// From this feature level on, every node reads [#EXTENDED_VERSION].
+    static final int EXTENDED_LEVEL = 6;
+
     private static final int VERSION = 1;
+
+    /// Of a record with a qualified name, an alternate exchange or a queue's kind, which version 1 lacks.
+    static final int EXTENDED_VERSION = 2;
+
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private TopologyFormat() {}
@@ -34,9 +40,15 @@ final class TopologyFormat {
     }
 
     static String keyOf(Binding binding) {
-        ByteBuf identity = Unpooled.buffer().writeBoolean(binding.isToExchange());
-        WireFormat.writeShortString(identity, binding.source());
-        WireFormat.writeShortString(identity, binding.destination());
+        ByteBuf identity = Unpooled.buffer();
+        VirtualHost host = VirtualHost.of(binding.source());
+        if (!host.isDefault()) {
+            // In the default virtual host, the first byte is 0 or 1.
+            WireFormat.writeShortString(identity.writeByte(2), host.name());
+        }
+        identity.writeBoolean(binding.isToExchange());
+        WireFormat.writeShortString(identity, VirtualHost.localName(binding.source()));
+        WireFormat.writeShortString(identity, VirtualHost.localName(binding.destination()));
         WireFormat.writeShortString(identity, binding.key());
         return BINDING
                 + hash(ByteBufUtil.getBytes(
@@ -52,12 +64,15 @@ final class TopologyFormat {
     }
 
     static byte[] encode(Exchange exchange) {
-        return JSON.writeValueAsBytes(versioned()
+        ObjectNode json = versioned(exchange.name())
                 .put("name", exchange.name())
                 .put("type", exchange.type().wireName())
                 .put("durable", exchange.isDurable())
                 .put("auto_delete", exchange.isAutoDelete())
-                .put("internal", exchange.isInternal()));
+                .put("internal", exchange.isInternal());
+        exchange.alternate()
+                .ifPresent(name -> json.put("version", EXTENDED_VERSION).put("alternate", name));
+        return JSON.writeValueAsBytes(json);
     }
 
     static Exchange decodeExchange(byte[] stored) {
@@ -67,11 +82,12 @@ final class TopologyFormat {
                 Exchange.Type.of(json.required("type").asString()),
                 json.path("durable").asBoolean(false),
                 json.path("auto_delete").asBoolean(false),
-                json.path("internal").asBoolean(false));
+                json.path("internal").asBoolean(false),
+                json.optional("alternate").map(JsonNode::asString));
     }
 
     static byte[] encode(Binding binding) {
-        return JSON.writeValueAsBytes(versioned()
+        return JSON.writeValueAsBytes(versioned(binding.source())
                 .put("source", binding.source())
                 .put("destination", binding.destination())
                 .put("to_exchange", binding.isToExchange())
@@ -95,67 +111,23 @@ final class TopologyFormat {
     }
 
     static byte[] encode(Queue queue) {
-        QueueArguments arguments = queue.settings().arguments();
-        ObjectNode json = versioned()
-                .put("name", queue.name())
-                .put("station", queue.station())
-                .put("group", queue.group())
-                .put("group_only", queue.address().isGroupOnly())
-                .put("station_id", queue.stationId())
-                .put("state", queue.state().name().toLowerCase(Locale.ROOT))
-                .put("user", queue.declarer().user())
-                .put("connection", queue.declarer().connection())
-                .put("process", queue.declarer().process())
-                .put("durable", queue.settings().isDurable())
-                .put("exclusive", queue.settings().isExclusive())
-                .put("auto_delete", queue.settings().isAutoDelete())
-                .put("message_ttl_ms", arguments.messageTtlMillis())
-                .put("expires_ms", arguments.expiresMillis())
-                .put("max_length", arguments.lengthMax())
-                .put("delivery_limit", arguments.deliveryLimit());
-        arguments.deadLetterExchange().ifPresent(name -> json.put("dead_letter_exchange", name));
-        arguments.deadLetterRoutingKey().ifPresent(key -> json.put("dead_letter_routing_key", key));
-        return JSON.writeValueAsBytes(json);
+        return JSON.writeValueAsBytes(QueueFormat.write(queue, versioned(queue.name())));
     }
 
     static Queue decodeQueue(byte[] stored, long revision) {
-        JsonNode json = parse(stored);
-        QueueArguments arguments = new QueueArguments(
-                json.path("message_ttl_ms").asLong(-1),
-                json.path("expires_ms").asLong(-1),
-                json.path("max_length").asLong(-1),
-                json.path("delivery_limit").asLong(-1),
-                json.optional("dead_letter_exchange").map(JsonNode::asString),
-                json.optional("dead_letter_routing_key").map(JsonNode::asString));
-        return new Queue(
-                json.required("name").asString(),
-                new QueueAddress(
-                        json.required("station").asString(),
-                        json.required("group").asString(),
-                        json.path("group_only").asBoolean(false)),
-                new QueueSettings(
-                        json.path("durable").asBoolean(false),
-                        json.path("exclusive").asBoolean(false),
-                        json.path("auto_delete").asBoolean(false),
-                        arguments),
-                new Queue.Declarer(
-                        json.required("user").asString(),
-                        json.required("connection").asString(),
-                        json.required("process").asString()),
-                Queue.State.valueOf(json.required("state").asString().toUpperCase(Locale.ROOT)),
-                json.path("station_id").asLong(Queue.NOT_OWNED),
-                revision);
+        return QueueFormat.read(parse(stored), revision);
     }
 
-    private static ObjectNode versioned() {
-        return JSON.createObjectNode().put("version", VERSION);
+    private static ObjectNode versioned(String name) {
+        return JSON.createObjectNode().put("version", VirtualHost.of(name).isDefault() ? VERSION : EXTENDED_VERSION);
     }
 
     private static JsonNode parse(byte[] stored) {
         JsonNode json = JSON.readTree(stored);
-        if (json.path("version").asInt(0) != VERSION) {
-            throw new IllegalArgumentException(
-                    "The record has version " + json.path("version") + ", but this build reads version " + VERSION);
+        int version = json.path("version").asInt(0);
+        if (version < VERSION || version > EXTENDED_VERSION) {
+            throw new IllegalArgumentException("The record has version " + json.path("version")
+                    + ", but this build reads up to version " + EXTENDED_VERSION);
         }
         return json;
     }

@@ -2,15 +2,19 @@ package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.stationclient.Delivery;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// A channel's delivery tags, and the deliveries that its client has not settled. Confined to the event loop.
 final class UnackedDeliveries {
     private final LinkedHashMap<Long, Unacked> byTag = new LinkedHashMap<>();
     private long lastTag;
 
-    record Unacked(QueueMember member, Delivery delivery) {}
+    /// @param sinceNanos on the monotonic clock; 0 if its consumer has no timeout
+    record Unacked(long tag, QueueMember member, Delivery delivery, long sinceNanos) {}
 
     /// For a delivery that is not acknowledged.
     long nextTag() {
@@ -18,8 +22,9 @@ final class UnackedDeliveries {
     }
 
     long add(QueueMember member, Delivery delivery) {
-        byTag.put(++lastTag, new Unacked(member, delivery));
-        return lastTag;
+        long tag = nextTag();
+        byTag.put(tag, new Unacked(tag, member, delivery, member.timeoutMillis() < 0 ? 0 : System.nanoTime()));
+        return tag;
     }
 
     /// @param isMultiple also all lower tags; with tag 0, all tags
@@ -40,6 +45,24 @@ final class UnackedDeliveries {
         }
         removed.add(last);
         return removed;
+    }
+
+    /// Takes back removed deliveries under their tags, for a rollback.
+    void restore(List<Unacked> removed) {
+        List<Unacked> all = new ArrayList<>(removeAll());
+        all.addAll(removed);
+        all.sort(Comparator.comparingLong(Unacked::tag));
+        all.forEach(each -> byTag.put(each.tag(), each));
+    }
+
+    /// A delivery that has been unacknowledged for longer than its consumer's timeout.
+    Optional<Unacked> overdue() {
+        long now = System.nanoTime();
+        return byTag.values().stream()
+                .filter(each -> each.member().timeoutMillis() >= 0
+                        && TimeUnit.NANOSECONDS.toMillis(now - each.sinceNanos())
+                                > each.member().timeoutMillis())
+                .findFirst();
     }
 
     List<Unacked> removeAll() {
