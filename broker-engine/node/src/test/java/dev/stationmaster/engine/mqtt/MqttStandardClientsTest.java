@@ -22,6 +22,7 @@ import io.netty.handler.codec.mqtt.MqttProperties;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.netty.handler.codec.mqtt.MqttSubAckMessage;
 import io.netty.handler.codec.mqtt.MqttVersion;
+import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -183,6 +184,30 @@ class MqttStandardClientsTest extends MqttClusterSupport {
 
         assertThat(code(response)).isZero();
         assertThat(response.variableHeader().isSessionPresent()).isFalse();
+    }
+
+    @Test
+    void pipelinedSubscribesGetTheirOwnResponsesAndIdentifiers() throws Exception {
+        MqttTestClient client = connect(v5(""));
+        ByteArrayOutputStream packets = new ByteArrayOutputStream();
+        for (int id = 1; id <= 5; id++) {
+            packets.write(client.encode(MqttMessageBuilders.subscribe()
+                    .messageId(id)
+                    .properties(numbers(PropertyIds.SUBSCRIPTION_IDENTIFIER, id))
+                    .addSubscription(MqttQoS.AT_LEAST_ONCE, id == 3 ? "piped/#/" : "piped/" + id)
+                    .build()));
+        }
+
+        client.send(packets.toByteArray());
+
+        for (int id = 1; id <= 5; id++) {
+            MqttSubAckMessage response = (MqttSubAckMessage) client.next(MqttMessageType.SUBACK);
+            assertThat(response.variableHeader().messageId()).isEqualTo(id);
+            assertThat(response.payload().reasonCodes()).containsExactly(id == 3 ? 0x8f : 1);
+        }
+        client.publish("piped/4", "x");
+        assertThat(PropertyIds.number(client.receive().properties(), PropertyIds.SUBSCRIPTION_IDENTIFIER, 0))
+                .isEqualTo(4);
     }
 
     @Test

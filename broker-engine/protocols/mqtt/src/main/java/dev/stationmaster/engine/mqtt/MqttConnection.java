@@ -22,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -253,6 +254,18 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
                 channel.config().setAutoRead(true);
             }
         });
+    }
+
+    /// Offers the waiting packets in order, and removes them for as long as the taker handles them.
+    void takeQueued(Predicate<MqttMessage> taker) {
+        for (Queued next = queue.peekFirst(); next != null; next = queue.peekFirst()) {
+            MqttMessage packet = next.packet();
+            if (packet == null || !taker.test(packet)) {
+                return;
+            }
+            queuedBytes -= queue.removeFirst().bytes();
+            ReferenceCountUtil.release(packet);
+        }
     }
 
     boolean isPaused() {

@@ -5,17 +5,19 @@ import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.stationclient.Presence;
 import dev.stationmaster.engine.stationclient.StationServices;
 import io.netty.channel.Channel;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Serves MQTT 3.1, 3.1.1 and 5. Thread-safe.
 public final class MqttServer implements ChannelServer {
     private final MqttServices services;
     private final SessionSweeper sweeper;
+    private final AtomicBoolean isAnnounced = new AtomicBoolean();
     private final DefaultStationSweeper defaultStation;
 
     /// @param startNanos of the node
     MqttServer(ProtocolContext context, String anonymousUser, int inflightMax, long startNanos) {
         StationServices stations = context.stations();
-        stations.presence().enter(Presence.TOPIC_SERVERS);
+
         ClientIdRegistry clients = new ClientIdRegistry(stations);
         RetainedMessages retained =
                 new RetainedMessages(stations.table(RetainedMessages.TABLE), MqttLimits.RETAINED_MESSAGES);
@@ -41,11 +43,22 @@ public final class MqttServer implements ChannelServer {
 
     @Override
     public void accept(Channel channel) {
+        announce();
         new MqttConnection(services, channel).install();
+    }
+
+    /// Not at creation: a server also exists only to sweep the default station, which other protocols use too.
+    private void announce() {
+        if (isAnnounced.compareAndSet(false, true)) {
+            services.stations().presence().enter(Presence.TOPIC_SERVERS);
+        }
     }
 
     @Override
     public void sweep() {
+        if (services.stations().table(SessionRecords.TABLE).exists()) {
+            announce();
+        }
         services.cleanup().check();
         defaultStation.sweep();
         sweeper.sweep();

@@ -11,10 +11,14 @@ import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import io.netty.handler.codec.mqtt.MqttReasonCodeAndPropertiesVariableHeader;
 import io.netty.handler.codec.mqtt.MqttSubscribeMessage;
 import io.netty.handler.codec.mqtt.MqttUnsubscribeMessage;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A logged-in connection's hold on its session: it claims the client ID, opens the session, routes packets to the
@@ -123,13 +127,7 @@ final class MqttSession implements ClientIdRegistry.Holder {
             case PUBREC -> outgoing.handleReceived(packetId(packet), reasonCode(packet));
             case PUBCOMP -> outgoing.handleComplete(packetId(packet));
             case PINGREQ -> scope.writer().pingResponse();
-            case SUBSCRIBE -> {
-                SubscribeRequest subscribe = SubscribeRequest.of((MqttSubscribeMessage) packet, request);
-                // A subscription starts after what its client has published before.
-                connection.pauseUntil(open.incoming()
-                        .drained()
-                        .thenCompose(_ -> open.subscriptions().subscribe(subscribe)));
-            }
+            case SUBSCRIBE -> handleSubscribe(open, packet);
             case UNSUBSCRIBE -> {
                 List<String> filters =
                         ((MqttUnsubscribeMessage) packet).payload().topics();
@@ -139,6 +137,31 @@ final class MqttSession implements ClientIdRegistry.Holder {
             case DISCONNECT -> handleDisconnect(packet);
             default -> throw MqttException.protocolError("a client cannot send " + type + " here");
         }
+    }
+
+    /// The SUBSCRIBE packets that wait behind this one share its requests to the cluster.
+    private void handleSubscribe(Parts open, MqttMessage first) {
+        List<SubscribeRequest> batch = new ArrayList<>(1);
+        Set<String> filters = new HashSet<>();
+        Predicate<MqttMessage> add = packet -> {
+            if (!(packet instanceof MqttSubscribeMessage subscribe)) {
+                return false;
+            }
+            SubscribeRequest next = SubscribeRequest.of(subscribe, request);
+            List<String> texts =
+                    next.entries().stream().map(SubscribeRequest.Entry::text).toList();
+            // A repeated filter gets its retained messages again.
+            if (texts.stream().anyMatch(filters::contains)) {
+                return false;
+            }
+            filters.addAll(texts);
+            return batch.add(next);
+        };
+        add.test(first);
+        connection.takeQueued(add);
+        // A subscription starts after what its client has published before.
+        connection.pauseUntil(
+                open.incoming().drained().thenCompose(_ -> open.subscriptions().subscribe(batch)));
     }
 
     private static int packetId(MqttMessage packet) {

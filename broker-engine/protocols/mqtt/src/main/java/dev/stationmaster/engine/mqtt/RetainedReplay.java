@@ -27,7 +27,7 @@ final class RetainedReplay {
     private static final long SECOND_PASS_MILLIS = 250;
 
     /// How many filters have a page read ahead.
-    private static final int READS_MAX = 8;
+    private static final int READS_MAX = 32;
 
     private final RetainedMessages retained;
     private final SessionScope scope;

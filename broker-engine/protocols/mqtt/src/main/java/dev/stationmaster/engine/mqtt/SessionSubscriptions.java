@@ -93,11 +93,11 @@ final class SessionSubscriptions {
         return lastChange;
     }
 
-    CompletableFuture<Void> subscribe(SubscribeRequest request) {
+    CompletableFuture<Void> subscribe(List<SubscribeRequest> requests) {
         return enqueue(() -> client.onExecutor(scope.services().stations().queuesKnown())
-                .thenCompose(_ -> declareDefaultStation(request.validFilters()))
+                .thenCompose(_ -> declareDefaultStation(requests))
                 .thenCompose(_ -> follow())
-                .thenCompose(_ -> add(request)));
+                .thenCompose(_ -> add(requests)));
     }
 
     CompletableFuture<Void> unsubscribe(int packetId, List<String> filters) {
@@ -124,31 +124,14 @@ final class SessionSubscriptions {
         return done;
     }
 
-    private CompletableFuture<Void> add(SubscribeRequest request) {
+    private CompletableFuture<Void> add(List<SubscribeRequest> requests) {
         SourcePlan admitted = sources.plan();
         Map<TopicFilter, SubscribeRequest.Entry> accepted = new LinkedHashMap<>();
         Set<TopicFilter> added = new LinkedHashSet<>();
-        List<Integer> codes = new ArrayList<>();
-        String firstProblem = "";
-        for (SubscribeRequest.Entry entry : request.entries()) {
-            try {
-                TopicFilter filter = TopicFilter.parse(entry.text());
-                if (active.get(entry.text()) == null && !added.contains(filter)) {
-                    requireRoom(active.size() + added.size());
-                    admitted.admit(filter);
-                    added.add(filter);
-                } else if (blockedAtStart.contains(filter)) {
-                    admitted.admit(filter);
-                }
-                accepted.put(filter, entry);
-                codes.add(entry.grantedQos(filter));
-            } catch (MqttException e) {
-                scope.connection().count(e.code());
-                codes.add(e.code().value());
-                firstProblem = firstProblem.isEmpty() ? String.valueOf(e.getMessage()) : firstProblem;
-            }
+        List<Runnable> responses = new ArrayList<>(requests.size());
+        for (SubscribeRequest request : requests) {
+            responses.add(admit(request, admitted, accepted, added));
         }
-        String problem = firstProblem;
         Map<Long, List<Long>> lastSequences = new HashMap<>();
         dispatcher.setHeld(true);
         added.forEach(active::expect);
@@ -162,8 +145,7 @@ final class SessionSubscriptions {
                 .thenCompose(lastRevision -> {
                     accepted.forEach((filter, entry) -> {
                         boolean wantsRetained = !filter.isShared() && entry.wantsRetained(added.contains(filter));
-                        MqttSubscription subscription =
-                                activate(filter, entry, request.identifier(), plan, lastSequences);
+                        MqttSubscription subscription = activate(filter, entry, plan, lastSequences);
                         dispatcher.statistics().add(subscription, wantsRetained);
                         if (wantsRetained) {
                             dispatcher.replayRetained(subscription, lastRevision);
@@ -173,9 +155,41 @@ final class SessionSubscriptions {
                     return save();
                 })
                 .thenRun(() -> {
-                    respond(PacketWriter.SUBACK, request.packetId(), codes, problem);
+                    responses.forEach(Runnable::run);
                     dispatcher.setHeld(false);
                 });
+    }
+
+    /// Puts the entries that are granted into `accepted`, and the filters that are new into `added` as well.
+    ///
+    /// @return writes the SUBACK
+    private Runnable admit(
+            SubscribeRequest request,
+            SourcePlan plan,
+            Map<TopicFilter, SubscribeRequest.Entry> accepted,
+            Set<TopicFilter> added) {
+        List<Integer> codes = new ArrayList<>();
+        String firstProblem = "";
+        for (SubscribeRequest.Entry entry : request.entries()) {
+            try {
+                TopicFilter filter = TopicFilter.parse(entry.text());
+                if (active.get(entry.text()) == null && !added.contains(filter)) {
+                    requireRoom(active.size() + added.size());
+                    plan.admit(filter);
+                    added.add(filter);
+                } else if (blockedAtStart.contains(filter)) {
+                    plan.admit(filter);
+                }
+                accepted.put(filter, entry);
+                codes.add(entry.grantedQos(filter));
+            } catch (MqttException e) {
+                scope.connection().count(e.code());
+                codes.add(e.code().value());
+                firstProblem = firstProblem.isEmpty() ? String.valueOf(e.getMessage()) : firstProblem;
+            }
+        }
+        String problem = firstProblem;
+        return () -> respond(PacketWriter.SUBACK, request.packetId(), codes, problem);
     }
 
     private void requireRoom(int filterCount) {
@@ -221,11 +235,7 @@ final class SessionSubscriptions {
     }
 
     private MqttSubscription activate(
-            TopicFilter filter,
-            SubscribeRequest.Entry entry,
-            int identifier,
-            SourcePlan plan,
-            Map<Long, List<Long>> lastSequences) {
+            TopicFilter filter, SubscribeRequest.Entry entry, SourcePlan plan, Map<Long, List<Long>> lastSequences) {
         MqttSubscription replaced = active.get(entry.text());
         Map<Long, List<Long>> starts = new HashMap<>();
         plan.stationsOf(filter).stream()
@@ -236,7 +246,7 @@ final class SessionSubscriptions {
                 entry.grantedQos(filter),
                 entry.noLocal(),
                 entry.retainAsPublished(),
-                identifier,
+                entry.identifier(),
                 replaced == null ? System.currentTimeMillis() : replaced.sinceMillis(),
                 replaced == null ? Map.copyOf(starts) : replaced.starts());
         active.put(subscription);
@@ -255,9 +265,11 @@ final class SessionSubscriptions {
         }
     }
 
-    private CompletableFuture<Boolean> declareDefaultStation(List<TopicFilter> filters) {
+    private CompletableFuture<Boolean> declareDefaultStation(List<SubscribeRequest> requests) {
         return client.station(TopicAddress.DEFAULT_STATION).isEmpty()
-                        && filters.stream().anyMatch(filter -> SourcePlan.needsDefaultStation(client, filter))
+                        && requests.stream()
+                                .flatMap(request -> request.validFilters().stream())
+                                .anyMatch(filter -> SourcePlan.needsDefaultStation(client, filter))
                 ? client.admin().declareTopicStation()
                 : CompletableFuture.completedFuture(false);
     }

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A well-formed SUBSCRIBE. Its filters may still be refused one by one.
-///
-/// @param identifier 0 for none
-record SubscribeRequest(int packetId, int identifier, List<Entry> entries) {
+record SubscribeRequest(int packetId, List<Entry> entries) {
     private static final int FILTERS_MAX = 2 * MqttLimits.SESSION_FILTERS;
 
+    /// @param identifier 0 for none
     record Entry(
             String text,
+            int identifier,
             int qos,
             boolean noLocal,
             boolean retainAsPublished,
@@ -54,12 +54,13 @@ record SubscribeRequest(int packetId, int identifier, List<Entry> entries) {
             }
             entries.add(new Entry(
                     subscription.topicFilter(),
+                    (int) Math.max(identifier, 0),
                     option.qos().value(),
                     option.isNoLocal() || client.isBridge(),
                     option.isRetainAsPublished() || client.isBridge(),
                     option.retainHandling()));
         }
-        return new SubscribeRequest(packet.variableHeader().messageId(), (int) Math.max(identifier, 0), entries);
+        return new SubscribeRequest(packet.variableHeader().messageId(), entries);
     }
 
     /// For SUBSCRIBE and UNSUBSCRIBE.
