@@ -102,6 +102,11 @@ public final class StationServices implements AutoCloseable {
         return routing == null ? null : routing.router();
     }
 
+    /// Whether all nodes support the level.
+    public boolean hasFeatureLevel(int level) {
+        return backend.groups().features().allows(level);
+    }
+
     /// Why a login must be refused for now; `""` if it need not.
     public String unavailableReason(String protocol) {
         return unavailableReason(protocol, FEATURE_LEVEL);
@@ -140,6 +145,25 @@ public final class StationServices implements AutoCloseable {
     /// @param handler runs on a link's thread and must not block
     public PeerRequests servePeers(String name, Function<byte[], CompletableFuture<byte[]>> handler) {
         return new PeerRequests(backend, name, newInbox(), handler);
+    }
+
+    /// Empty if the station does not exist.
+    public List<PartitionLog> partitionsOf(String stationName) {
+        StationRef station = backend.station(stationName);
+        return station == null
+                ? List.of()
+                : station.partitions().stream()
+                        .map(partition -> new PartitionLog(this, backend, station, partition))
+                        .toList();
+    }
+
+    /// The heap that this node's streams may use before it refuses new topics.
+    public long heapBytesMax() {
+        return backend.groups().memory().status().limitBytes();
+    }
+
+    public long heapBytesUsed() {
+        return backend.groups().memory().status().usedBytes();
     }
 
     /// Lets the queues of all nodes send their evicted messages to this one. Call it once.

@@ -22,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -255,6 +256,18 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
         });
     }
 
+    /// Offers the waiting packets in order, and removes them for as long as the taker handles them.
+    void takeQueued(Predicate<MqttMessage> taker) {
+        for (Queued next = queue.peekFirst(); next != null; next = queue.peekFirst()) {
+            MqttMessage packet = next.packet();
+            if (packet == null || !taker.test(packet)) {
+                return;
+            }
+            queuedBytes -= queue.removeFirst().bytes();
+            ReferenceCountUtil.release(packet);
+        }
+    }
+
     boolean isPaused() {
         return pauses > 0;
     }
@@ -349,10 +362,11 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
         drain();
         counters.onClosed(reason, error);
         services.statistics().countClients(isAccepted ? -1 : 0);
-        closeSocket();
+        // Its client ID must be free before the client hears of the end.
         if (session != null) {
             session.close();
         }
+        closeSocket();
     }
 
     /// Closing a socket with unread input resets it, and the client could lose the last packets. So the output ends

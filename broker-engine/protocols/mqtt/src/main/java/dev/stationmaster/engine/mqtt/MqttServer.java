@@ -5,21 +5,27 @@ import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.stationclient.Presence;
 import dev.stationmaster.engine.stationclient.StationServices;
 import io.netty.channel.Channel;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Serves MQTT 3.1, 3.1.1 and 5. Thread-safe.
 public final class MqttServer implements ChannelServer {
     private final MqttServices services;
     private final SessionSweeper sweeper;
+    private final AtomicBoolean isAnnounced = new AtomicBoolean();
+    private final DefaultStationSweeper defaultStation;
 
     /// @param startNanos of the node
     MqttServer(ProtocolContext context, String anonymousUser, int inflightMax, long startNanos) {
         StationServices stations = context.stations();
-        stations.presence().enter(Presence.TOPIC_SERVERS);
+
         ClientIdRegistry clients = new ClientIdRegistry(stations);
         RetainedMessages retained =
                 new RetainedMessages(stations.table(RetainedMessages.TABLE), MqttLimits.RETAINED_MESSAGES);
         SessionIndex index = new SessionIndex(clients);
-        SessionRecords sessions = new SessionRecords(stations, index, new WillPublisher(stations, retained));
+        RetainedCleanup cleanup = new RetainedCleanup(stations, retained);
+        cleanup.start();
+        SharedSubscriptions shares = new SharedSubscriptions(stations, index);
+        SessionRecords sessions = new SessionRecords(stations, index, new WillPublisher(stations, retained), shares);
         stations.table(SessionRecords.TABLE).view().observe(index);
         this.services = new MqttServices(
                 context,
@@ -28,17 +34,33 @@ public final class MqttServer implements ChannelServer {
                 clients,
                 sessions,
                 retained,
+                cleanup,
+                shares,
                 new BrokerStatistics(index, retained, startNanos));
+        this.defaultStation = new DefaultStationSweeper(stations, index, sessions);
         this.sweeper = new SessionSweeper(index, sessions, stations.liveness());
     }
 
     @Override
     public void accept(Channel channel) {
+        announce();
         new MqttConnection(services, channel).install();
+    }
+
+    /// Not at creation: a server also exists only to sweep the default station, which other protocols use too.
+    private void announce() {
+        if (isAnnounced.compareAndSet(false, true)) {
+            services.stations().presence().enter(Presence.TOPIC_SERVERS);
+        }
     }
 
     @Override
     public void sweep() {
+        if (services.stations().table(SessionRecords.TABLE).exists()) {
+            announce();
+        }
+        services.cleanup().check();
+        defaultStation.sweep();
         sweeper.sweep();
     }
 }

@@ -11,10 +11,14 @@ import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import io.netty.handler.codec.mqtt.MqttReasonCodeAndPropertiesVariableHeader;
 import io.netty.handler.codec.mqtt.MqttSubscribeMessage;
 import io.netty.handler.codec.mqtt.MqttUnsubscribeMessage;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A logged-in connection's hold on its session: it claims the client ID, opens the session, routes packets to the
@@ -91,8 +95,12 @@ final class MqttSession implements ClientIdRegistry.Holder {
         SessionRecords.Revised persistent = session.isResumed() || expirySeconds > 0 ? session.stored() : null;
         Qos2State qos2 = new Qos2State(
                 scope, persistent == null ? "" : persistent.record().id(), session.packets());
-        MessageDispatcher dispatcher = new MessageDispatcher(scope, qos2, request.receiveMaximum());
-        SessionSubscriptions subscriptions = new SessionSubscriptions(scope, dispatcher, persistent);
+        MessageDispatcher dispatcher = new MessageDispatcher(
+                scope, qos2, request.receiveMaximum(), persistent == null ? null : persistent.record());
+        SessionSubscriptions subscriptions = new SessionSubscriptions(
+                scope,
+                dispatcher,
+                persistent == null ? null : new StoredSubscriptions(scope, persistent, session.pages()));
         parts = new Parts(new IncomingPublishes(scope, qos2), dispatcher, subscriptions, qos2);
         keepsWill = true;
         scope.writer()
@@ -103,9 +111,8 @@ final class MqttSession implements ClientIdRegistry.Holder {
                         expirySeconds == request.requestedExpirySeconds() ? -1 : expirySeconds,
                         services.packetBytesMax());
         connection.onAccepted();
-        dispatcher.outgoing().resume();
-        dispatcher.wake();
         subscriptions.start();
+        dispatcher.resume();
     }
 
     /// Any packet but CONNECT, after the CONNACK.
@@ -120,13 +127,7 @@ final class MqttSession implements ClientIdRegistry.Holder {
             case PUBREC -> outgoing.handleReceived(packetId(packet), reasonCode(packet));
             case PUBCOMP -> outgoing.handleComplete(packetId(packet));
             case PINGREQ -> scope.writer().pingResponse();
-            case SUBSCRIBE -> {
-                SubscribeRequest subscribe = SubscribeRequest.of((MqttSubscribeMessage) packet, request);
-                // A subscription starts after what its client has published before.
-                connection.pauseUntil(open.incoming()
-                        .drained()
-                        .thenCompose(_ -> open.subscriptions().subscribe(subscribe)));
-            }
+            case SUBSCRIBE -> handleSubscribe(open, packet);
             case UNSUBSCRIBE -> {
                 List<String> filters =
                         ((MqttUnsubscribeMessage) packet).payload().topics();
@@ -136,6 +137,31 @@ final class MqttSession implements ClientIdRegistry.Holder {
             case DISCONNECT -> handleDisconnect(packet);
             default -> throw MqttException.protocolError("a client cannot send " + type + " here");
         }
+    }
+
+    /// The SUBSCRIBE packets that wait behind this one share its requests to the cluster.
+    private void handleSubscribe(Parts open, MqttMessage first) {
+        List<SubscribeRequest> batch = new ArrayList<>(1);
+        Set<String> filters = new HashSet<>();
+        Predicate<MqttMessage> add = packet -> {
+            if (!(packet instanceof MqttSubscribeMessage subscribe)) {
+                return false;
+            }
+            SubscribeRequest next = SubscribeRequest.of(subscribe, request);
+            List<String> texts =
+                    next.entries().stream().map(SubscribeRequest.Entry::text).toList();
+            // A repeated filter gets its retained messages again.
+            if (texts.stream().anyMatch(filters::contains)) {
+                return false;
+            }
+            filters.addAll(texts);
+            return batch.add(next);
+        };
+        add.test(first);
+        connection.takeQueued(add);
+        // A subscription starts after what its client has published before.
+        connection.pauseUntil(
+                open.incoming().drained().thenCompose(_ -> open.subscriptions().subscribe(batch)));
     }
 
     private static int packetId(MqttMessage packet) {
@@ -194,6 +220,7 @@ final class MqttSession implements ClientIdRegistry.Holder {
                 .drained()
                 .thenCompose(_ -> open.subscriptions().idle())
                 .thenRun(open.subscriptions()::close)
+                .thenCompose(_ -> open.dispatcher().suspend())
                 .thenCompose(_ -> open.qos2().save())
                 .exceptionally(_ -> null);
     }
