@@ -7,7 +7,7 @@ enum AllowedDifference {
     /// The count in `basic.get-ok` includes the expired messages that become the head by this get. RabbitMQ's does not.
     COUNT_BEFORE_EXPIRY,
 
-    /// One multiple nack dead-letters in the order of delivery. RabbitMQ groups the messages by consumer and priority.
+    /// A multiple nack is one step. RabbitMQ takes each consumer's messages apart, and dead-letters by priority.
     ORDER_OF_MULTIPLE_NACKS,
 
     /// Requeued messages of a quorum queue keep their place. RabbitMQ redelivers them in the order of their return.

@@ -126,18 +126,19 @@ final class ConsumerSteps {
         return new Settlement(client, 0, 1 + (isOrdered ? index : held.indexOf(sameStep.getLast())), true, verdict);
     }
 
-    /// Whether it dead-letters several messages of a queue that came through different consumers or have priorities.
+    /// Whether it nacks messages of one queue that came through different consumers, or dead-letters several that have
+    /// priorities.
     boolean isReorderedByRabbitMq(Settlement settlement) {
         List<Unsettled> messages = settlement.of(state.unsettled(settlement.client()));
+        boolean deadLetters = settlement.verdict() != Verdict.REQUEUE;
         return settlement.verdict() != Verdict.ACK
-                && settlement.verdict() != Verdict.REQUEUE
-                && state.queues(queue -> queue.has("x-dead-letter-exchange")).stream()
+                && state.queues(queue -> !deadLetters || queue.has("x-dead-letter-exchange")).stream()
                         .anyMatch(queue -> {
                             List<?> sources = messages.stream()
                                     .filter(message -> message.queue().equals(queue.name()))
                                     .map(Unsettled::source)
                                     .toList();
-                            return (queue.has("x-max-priority")
+                            return (deadLetters && queue.has("x-max-priority")
                                             ? sources.size()
                                             : sources.stream().distinct().count())
                                     > 1;
