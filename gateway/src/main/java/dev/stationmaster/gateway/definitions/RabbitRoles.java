@@ -218,12 +218,18 @@ final class RabbitRoles {
         Scope scope = scopeOf(permission);
         String exchange = permission.text("exchange");
         lists.denied().add(scope.names().prefix() + inRoles(exchange).replaceAll("[^a-z0-9_.-]+", "*"));
+        boolean carriesMqtt =
+                exchange.equals("amq.topic") && scope.names().prefix().isEmpty();
+        if (carriesMqtt) {
+            lists.denied().add("mqtt");
+        }
         return Optional.of(new Omission(
                 "topic permission",
                 scope.vhost(),
                 "of " + permission.text("user"),
                 "A role cannot limit routing keys to " + regex + ", so the right to " + right
-                        + " is denied for the whole exchange.",
+                        + " is denied for the whole exchange"
+                        + (carriesMqtt ? " and for the MQTT topics of station mqtt." : "."),
                 "To allow all routing keys, remove the denial with stationmaster user role.",
                 List.of("exchange " + exchange)));
     }

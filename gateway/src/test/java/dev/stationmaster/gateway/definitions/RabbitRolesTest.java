@@ -86,6 +86,20 @@ class RabbitRolesTest {
     }
 
     @Test
+    void aTopicPermissionAlsoKeepsTheUserFromMqttTopics() {
+        Map<String, String> topics =
+                Map.of("user", "app", "vhost", "/", "exchange", "amq.topic", "write", "^dev1", "read", ".*");
+        RabbitExport export = RabbitExport.of(
+                Map.of("permissions", List.of(permission("/", ".*", ".*", ".*")), "topic_permissions", List.of(topics)),
+                null);
+
+        Role role = new RabbitRoles(export, _ -> new RolePrefix("", "vhost."), STATIONS).of("app", omissions);
+
+        assertThat(role.mayWrite("amq.topic") || role.mayWrite("mqtt")).isFalse();
+        assertThat(role.mayRead("mqtt")).isTrue();
+    }
+
+    @Test
     void anExpressionThatBacktracksWithoutEndIsNotEvaluated() {
         assertThat(RabbitRegex.filter("^(.*a){30}b", List.of("a".repeat(200)), name -> name))
                 .isEmpty();

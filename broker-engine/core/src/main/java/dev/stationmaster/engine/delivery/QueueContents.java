@@ -1,9 +1,9 @@
 package dev.stationmaster.engine.delivery;
 
-import dev.stationmaster.engine.consumer.QueuePolicy;
-import dev.stationmaster.engine.consumer.QueuePolicy.Overflow;
-import dev.stationmaster.engine.jsapi.QueueRequest.EvictionReason;
 import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.message.QueuePolicy;
+import dev.stationmaster.engine.message.QueuePolicy.EvictionReason;
+import dev.stationmaster.engine.message.QueuePolicy.Overflow;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.partition.MessageHead;
 import dev.stationmaster.engine.partition.PartitionView;

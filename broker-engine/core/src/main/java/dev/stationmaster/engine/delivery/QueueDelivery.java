@@ -1,11 +1,11 @@
 package dev.stationmaster.engine.delivery;
 
-import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.delivery.QueueSubscribers.Subscriber;
 import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.jsapi.QueueRequest;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.QueuePolicy;
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.sequence.SequenceSet;
@@ -321,12 +321,13 @@ public final class QueueDelivery extends PullDelivery {
             return isRetired() ? Long.MAX_VALUE : takeoverEndTicks;
         }
         long now = context.ticker();
-        long untilExpiry = isRetired() ? Long.MAX_VALUE : contents.nanosUntilExpiry();
+        long untilExpiry =
+                isRetired() || damaged().awaitedSequence() != 0 ? Long.MAX_VALUE : contents.nanosUntilExpiry();
         long expiry = untilExpiry == Long.MAX_VALUE
                 ? Long.MAX_VALUE
                 : now + Math.clamp(untilExpiry, DueTimes.RESOLUTION_NANOS, EXPIRY_RECHECK_NANOS);
         return Math.min(
-                Math.min(super.nextDue(), expiry), Math.min(subscribers.nextCheckTicks(), evictions.nextDue(now)));
+                Math.min(super.nextDue(), expiry), Math.min(subscribers.nextCheckTicks(now), evictions.nextDue(now)));
     }
 
     @Override

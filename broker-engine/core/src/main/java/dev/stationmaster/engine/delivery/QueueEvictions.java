@@ -1,8 +1,8 @@
 package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.jsapi.QueueRequest;
-import dev.stationmaster.engine.jsapi.QueueRequest.EvictionReason;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.QueuePolicy.EvictionReason;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import java.util.ArrayDeque;

@@ -1,8 +1,8 @@
 package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.ConsumerProgress.Range;
-import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.group.GroupScope;
+import dev.stationmaster.engine.message.QueuePolicy;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.OutcomeHandler;

@@ -1,9 +1,9 @@
 package dev.stationmaster.engine.delivery;
 
-import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.jsapi.QueueRequest.Demand;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.QueuePolicy;
 import dev.stationmaster.engine.router.Router;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -228,8 +228,12 @@ final class QueueSubscribers {
         }
     }
 
-    /// When [#findLost] is due. An idle subscriber is not checked until a delivery to it fails.
-    long nextCheckTicks() {
+    /// When [#findLost] is due. An idle subscriber is not checked until a delivery to it fails, unless it blocks
+    /// others.
+    long nextCheckTicks(long nowTicks) {
+        if (active != null && !active.hasRoom()) {
+            nextCheckTicks = Math.min(nextCheckTicks, nowTicks + CHECK_NANOS);
+        }
         return nextCheckTicks;
     }
 

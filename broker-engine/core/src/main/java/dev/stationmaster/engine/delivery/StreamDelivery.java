@@ -1,13 +1,13 @@
 package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
-import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.contract.DeliveryEvents;
 import dev.stationmaster.engine.copying.StreamCopiers;
 import dev.stationmaster.engine.delivery.ConsumerDelivery.CloseReason;
 import dev.stationmaster.engine.delivery.ConsumerDelivery.Opening;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.jsapi.ReadRequest;
+import dev.stationmaster.engine.message.QueuePolicy;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.replication.Outcome;
@@ -155,8 +155,8 @@ public final class StreamDelivery {
 
     /// A [QueueDelivery] cannot change its policy or filter.
     private static boolean needsReopening(ConsumerConfig before, ConsumerConfig after) {
-        Optional<QueuePolicy> policy = QueuePolicy.of(after);
-        return !policy.equals(QueuePolicy.of(before))
+        Optional<QueuePolicy> policy = after.queuePolicy();
+        return !policy.equals(before.queuePolicy())
                 || (policy.isPresent() && !before.filters().equals(after.filters()));
     }
 
@@ -214,7 +214,7 @@ public final class StreamDelivery {
 
     private ConsumerDelivery openReplicated(ConsumerView view) {
         ProgressRecorder recorder = new ProgressRecorder(context(), partition, view.name(), true);
-        Optional<QueuePolicy> policy = QueuePolicy.of(view.config());
+        Optional<QueuePolicy> policy = view.config().queuePolicy();
         if (policy.isPresent()) {
             DeliveryState state = DeliveryState.ofQueue(
                     view, recorder.draft(), context().ticker(), context().groupTimeNanos());

@@ -17,7 +17,7 @@ public record QueueRequest(
     /// The longest list of sequences in one request.
     public static final int SEQUENCES_MAX = 8192;
 
-    /// Followed by the number of a node and an [EvictionReason]: where a leader sends the messages that it evicts.
+    /// Followed by the number of a node and the reason: where a leader sends the messages that it evicts.
     public static final String EVICTED_PREFIX = "_SM.EVICTED.";
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -40,12 +40,6 @@ public record QueueRequest(
 
         /// The response is 1 if the queue has admitted the listed message, and 0 if it has rejected it.
         CHECK_ADMISSION
-    }
-
-    /// Why a message leaves a queue for its dead-letter exchange without a consumer's action.
-    public enum EvictionReason {
-        EXPIRED,
-        OVERFLOW
     }
 
     /// @param window how many unsettled messages the subscriber may hold

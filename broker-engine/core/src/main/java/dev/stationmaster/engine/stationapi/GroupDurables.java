@@ -102,9 +102,10 @@ final class GroupDurables {
                 .thenCompose(info -> {
                     int error = errorCode(info);
                     if (error == 0) {
-                        ConsumerConfig config = wish.keepsLimits()
-                                ? config(info)
-                                : StationPlan.withLimits(config(info), wish.ackMillis(), wish.deliveries());
+                        ConsumerConfig config =
+                                wish.keepsLimits() || config(info).queuePolicy().isPresent()
+                                        ? config(info)
+                                        : StationPlan.withLimits(config(info), wish.ackMillis(), wish.deliveries());
                         ConsumerDraft draft = new ConsumerDraft(config);
                         wish.adjust().accept(draft, partition);
                         return declare(partition, draft.build(), mark, "update");

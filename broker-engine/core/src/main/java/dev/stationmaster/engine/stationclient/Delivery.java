@@ -41,7 +41,7 @@ public final class Delivery {
 
     /// Whether the group will not get the message again after a [#retry].
     public boolean isLast() {
-        return resent != null || count == member.deliveriesMax();
+        return resent != null || (member.deliveriesMax() > 0 && count >= member.deliveriesMax());
     }
 
     /// How many of the partition's messages were still undelivered.

@@ -6,9 +6,16 @@ package dev.stationmaster.engine.stationclient;
 /// @param waitingMembers requests of members that wait for messages; a member without credit has none
 /// @param returned of the unacknowledged messages, those that wait for redelivery; 0 unless the group is kept
 /// @param isQueue whether it has a queue policy
+/// @param isTransient as in [GroupSpec#isTransient]
 public record GroupInfo(
-        long undelivered, long unacknowledged, int deliveriesMax, int waitingMembers, long returned, boolean isQueue) {
+        long undelivered,
+        long unacknowledged,
+        int deliveriesMax,
+        int waitingMembers,
+        long returned,
+        boolean isQueue,
+        boolean isTransient) {
     public GroupInfo(long undelivered, long unacknowledged, int deliveriesMax, int waitingMembers, long returned) {
-        this(undelivered, unacknowledged, deliveriesMax, waitingMembers, returned, false);
+        this(undelivered, unacknowledged, deliveriesMax, waitingMembers, returned, false, false);
     }
 }

@@ -1,8 +1,8 @@
 package dev.stationmaster.engine.stationclient;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
-import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.jsapi.ConsumerDraft;
+import dev.stationmaster.engine.message.QueuePolicy;
 import dev.stationmaster.engine.meta.StreamRef;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,6 +18,7 @@ import java.util.Optional;
 /// @param deliveriesMax after which a message becomes a dead letter; -1 for no limit
 /// @param isKept whether it stays when the last member of a Memphis SDK leaves
 /// @param queue makes the group a queue, and then also sets `deliveriesMax` of a group that exists
+/// @param isTransient marks a new kept group as one that its protocol may delete
 public record GroupSpec(
         String name,
         List<KeyFilter> filters,
@@ -25,7 +26,8 @@ public record GroupSpec(
         Duration ackWait,
         int deliveriesMax,
         boolean isKept,
-        Optional<QueuePolicy> queue) {
+        Optional<QueuePolicy> queue,
+        boolean isTransient) {
     public GroupSpec {
         filters = List.copyOf(filters);
         if (!filters.isEmpty() && !isKept) {
@@ -40,7 +42,11 @@ public record GroupSpec(
             Duration ackWait,
             int deliveriesMax,
             boolean isKept) {
-        this(name, filters, startsAtEnd, ackWait, deliveriesMax, isKept, Optional.empty());
+        this(name, filters, startsAtEnd, ackWait, deliveriesMax, isKept, Optional.empty(), false);
+    }
+
+    public GroupSpec asTransient() {
+        return new GroupSpec(name, filters, startsAtEnd, ackWait, deliveriesMax, isKept, queue, true);
     }
 
     /// With the SDKs' defaults: from the first message, 30 s, 10 deliveries.
@@ -61,6 +67,9 @@ public record GroupSpec(
             Map<String, String> metadata = new HashMap<>(draft.metadata);
             metadata.putIfAbsent(ConsumerConfig.KEPT, protocol);
             queue.ifPresent(policy -> metadata.put(QueuePolicy.METADATA_KEY, policy.format()));
+            if (isTransient && draft.maxWaiting == 0) {
+                metadata.put(ConsumerConfig.TRANSIENT, protocol);
+            }
             draft.metadata = metadata;
         }
     }

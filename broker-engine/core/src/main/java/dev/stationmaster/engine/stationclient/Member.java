@@ -1,7 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
-import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
@@ -70,6 +69,9 @@ public final class Member {
     private boolean isPulling;
     private boolean hasLeft;
 
+    /// Whether the queue's leader must send nothing until the credit has room again.
+    private boolean isOutOfCredit;
+
     /// Receives a member's deliveries, in each partition's order.
     public interface Handler {
         void onDelivery(Delivery delivery, StationMessage message);
@@ -115,7 +117,7 @@ public final class Member {
         for (StreamRef partition : station.partitions()) {
             pullers.add(new PartitionPuller(this, partition, client.pump(), credit, reclaims));
         }
-        if (pullers.size() == 1 && QueuePolicy.of(group).isPresent()) {
+        if (pullers.size() == 1 && group.queuePolicy().isPresent()) {
             subscription = new QueueSubscription(this, inbox, client, partition(1), group.name());
         }
         inbox.open();
@@ -381,7 +383,8 @@ public final class Member {
                 && !backlog.isEmpty()
                 && !credit.mayHoldMore()
                 && backlog.stream().allMatch(arrival -> arrival.delivery().resent == null)) {
-            // Another queue has used the shared credit; other members may have room for these.
+            // The leader does not count all that uses the credit. Other members may have room for these.
+            isOutOfCredit = true;
             subscription.onCreditChanged();
             releaseBacklog();
         }
@@ -397,10 +400,11 @@ public final class Member {
     /// How many of the queue's messages this member has room for, including those that it holds.
     int window() {
         long held = (long) unsettled.size() - backlog.size();
-        return Math.clamp(held + credit.room(), 0, Integer.MAX_VALUE);
+        return isOutOfCredit ? 0 : Math.clamp(held + credit.room(), 0, Integer.MAX_VALUE);
     }
 
     void onCreditChanged() {
+        isOutOfCredit &= !credit.mayHoldMore();
         if (subscription != null) {
             subscription.onCreditChanged();
         }
@@ -462,6 +466,9 @@ public final class Member {
             return false;
         }
         credit.add(-1, 0);
+        if (isOutOfCredit) {
+            client.pump().onWindowsChanged();
+        }
         if (delivery.resent == null) {
             return true;
         }

@@ -1,9 +1,9 @@
 package dev.stationmaster.engine.stationclient;
 
-import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
 import dev.stationmaster.engine.jsapi.QueueRequest;
 import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.message.QueuePolicy;
 import dev.stationmaster.engine.meta.PartitionNames;
 import dev.stationmaster.engine.meta.StationRef;
 import dev.stationmaster.engine.meta.StreamRef;

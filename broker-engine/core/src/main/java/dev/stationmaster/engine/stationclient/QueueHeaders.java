@@ -1,8 +1,8 @@
 package dev.stationmaster.engine.stationclient;
 
-import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
+import dev.stationmaster.engine.message.QueuePolicy;
 import java.util.List;
 import java.util.stream.Stream;
 

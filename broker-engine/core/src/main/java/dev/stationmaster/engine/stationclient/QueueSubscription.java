@@ -16,7 +16,7 @@ import java.util.stream.Gatherers;
 /// the client's executor.
 final class QueueSubscription {
     /// A leader does not know the group for a moment while its stream moves.
-    private static final int NOT_FOUND_MAX = 4;
+    private static final int NOT_FOUND_TICKS_MAX = 4;
 
     private final Member member;
     private final MemberInbox inbox;
@@ -30,7 +30,8 @@ final class QueueSubscription {
     private boolean wasActive;
     private long handedOverThrough;
     private long unreportedBytes;
-    private int notFoundCount;
+    private boolean wasNotFound;
+    private int notFoundTicks;
 
     // What the leader was told, and when.
     private String knownLeader = "";
@@ -119,9 +120,16 @@ final class QueueSubscription {
             return;
         }
         String leader = currentLeader();
-        if (!leader.isEmpty() && !leader.equals(knownLeader)) {
+        notFoundTicks = wasNotFound ? notFoundTicks + 1 : 0;
+        wasNotFound = false;
+        if (notFoundTicks >= NOT_FOUND_TICKS_MAX) {
+            member.onGone();
+        } else if (leader.isEmpty()) {
+            // The next leader may be the same node after a restart.
+            knownLeader = "";
+        } else if (!leader.equals(knownLeader)) {
             register();
-        } else if (notFoundCount > 0 || nowNanos - sentNanos >= member.pullExpiryNanos()) {
+        } else if (notFoundTicks > 0 || nowNanos - sentNanos >= member.pullExpiryNanos()) {
             // Repairs what lost requests and deliveries have left behind.
             update(!member.hasBacklog());
         }
@@ -137,12 +145,11 @@ final class QueueSubscription {
         }
         String text = new String(status.headers(), StandardCharsets.US_ASCII);
         if (HeaderBlock.statusCode(status.headers()) == 503) {
-            notFoundCount++;
+            wasNotFound = true;
         } else if (text.contains("Leadership")) {
-            notFoundCount = 0;
             register();
         }
-        if (text.contains("Consumer Deleted") || notFoundCount >= NOT_FOUND_MAX) {
+        if (text.contains("Consumer Deleted")) {
             member.onGone();
         }
         return true;

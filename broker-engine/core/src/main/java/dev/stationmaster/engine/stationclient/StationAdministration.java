@@ -1,6 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
-import dev.stationmaster.engine.consumer.QueuePolicy;
+import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.message.ClientIdentity;
@@ -141,7 +141,8 @@ public final class StationAdministration {
                             state.config().maxDeliver(),
                             state.waitingPulls(),
                             state.returned(),
-                            QueuePolicy.of(state.config()).isPresent()));
+                            state.config().queuePolicy().isPresent(),
+                            state.config().metadata().containsKey(ConsumerConfig.TRANSIENT)));
         });
     }
 

@@ -2,7 +2,6 @@ package dev.stationmaster.engine.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
 import dev.stationmaster.engine.jsapi.QueueRequest;
@@ -10,6 +9,7 @@ import dev.stationmaster.engine.jsapi.QueueRequest.Demand;
 import dev.stationmaster.engine.jsapi.QueueRequest.Kind;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.QueuePolicy;
 import dev.stationmaster.engine.replication.PartitionCommand.SkipMessages;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -207,6 +207,19 @@ class QueueDeliveryTest {
         world.group.advance(7000);
 
         assertThat(received("b")).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void aLostSingleActiveConsumerWithoutRoomIsReplaced() {
+        queue("single-active-consumer");
+        subscribe("a", 0, 0);
+        subscribe("b", 10, 0);
+        store(1);
+
+        world.router.deaf.add("a");
+        world.group.advance(7000);
+
+        assertThat(received("b")).containsExactly(1L);
     }
 
     @Test

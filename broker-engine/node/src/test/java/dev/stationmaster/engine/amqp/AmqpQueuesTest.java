@@ -18,6 +18,7 @@ import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.GetResponse;
 import dev.stationmaster.engine.amqp.Clients.Inbox;
 import dev.stationmaster.engine.boot.ProtocolCluster;
+import dev.stationmaster.engine.stationclient.GroupInfo;
 import dev.stationmaster.engine.stationclient.GroupSpec;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationClient;
@@ -217,6 +218,33 @@ class AmqpQueuesTest {
         consumer.basicAck(2, true);
 
         assertThat(List.of(left.nextText(), right.nextText())).containsExactly("c", "d");
+    }
+
+    @Test
+    void aMessageDoesNotBounceOffAConsumerThatHoldsAResentDeadLetter() throws Exception {
+        fill("bouncing", Map.of(), "bad");
+        consumer.basicQos(1);
+        Inbox inbox = consume(consumer, "bouncing");
+        consumer.basicReject(inbox.next().getEnvelope().getDeliveryTag(), false);
+        cluster.resend(awaitDeadLetter("bouncing"));
+        Delivery resent = inbox.next();
+
+        publish(publisher, "", "bouncing", "next");
+
+        await().atMost(TIMEOUT).until(() -> {
+            GroupInfo group =
+                    node().admin().describeGroup("bouncing", "amqp").get().orElseThrow();
+            return group.returned() == 1 && group.waitingMembers() == 0;
+        });
+        consumer.basicAck(resent.getEnvelope().getDeliveryTag(), false);
+        assertThat(inbox.next().getEnvelope().isRedeliver()).isFalse();
+        assertThat(cluster.nats()
+                        .jetStreamManagement()
+                        .getConsumerInfo("bouncing$1", "amqp")
+                        .getDelivered()
+                        .getConsumerSequence())
+                .as("deliveries of the leader")
+                .isEqualTo(3);
     }
 
     @Test

@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.mqtt.MqttTestClient.Received;
+import dev.stationmaster.engine.stationclient.GroupSpec;
+import dev.stationmaster.engine.stationclient.KeyFilter;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StoredRecord;
@@ -27,7 +29,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -310,6 +314,26 @@ class MqttStandardClientsTest extends MqttClusterSupport {
         StationClient node = cluster.services(1).openDetached("", "test", "test");
         eventually()
                 .until(() -> node.admin().describeGroup("mqtt", group).join().isEmpty());
+    }
+
+    @Test
+    void aSharedGroupOfAnEarlierReleaseKeepsItsBacklog() throws Exception {
+        TopicFilter filter = TopicFilter.parse("$share/workers/crane/lift");
+        MqttTestClient control = connect(v5(""));
+        control.publish("crane/lift", "before the group");
+        StationClient node = cluster.services(1).openDetached("", "mqtt", "test");
+        List<KeyFilter> keys = List.copyOf(SourcePlan.defaultKeys(Set.of(filter.pattern())));
+        node.admin()
+                .declareGroup(
+                        "mqtt",
+                        new GroupSpec(MqttNames.filteredGroup(filter), keys, true, Duration.ofSeconds(30), 10, true))
+                .get();
+        control.publish("crane/lift", "waiting");
+
+        MqttTestClient worker = connect(v5(""));
+        worker.subscribe(filter.text(), 1);
+
+        assertThat(worker.take(1)).containsExactly("waiting");
     }
 
     @Test

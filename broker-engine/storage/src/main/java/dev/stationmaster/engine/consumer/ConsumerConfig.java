@@ -1,7 +1,9 @@
 package dev.stationmaster.engine.consumer;
 
+import dev.stationmaster.engine.message.QueuePolicy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -63,6 +65,9 @@ public record ConsumerConfig(
     /// Key of the metadata of a consumer group that outlives its last member; the value names the protocol.
     public static final String KEPT = "stationmaster.kept";
 
+    /// Key of the metadata of a kept group that its protocol deletes after its last session.
+    public static final String TRANSIENT = "stationmaster.transient";
+
     private static final Pattern PARTITION_SUBJECT = Pattern.compile("[^.]+\\$\\d+\\.final");
 
     public enum DeliverPolicy {
@@ -112,6 +117,18 @@ public record ConsumerConfig(
     /// Whether the consumer group outlives its last member.
     public boolean isKept() {
         return metadata.containsKey(KEPT);
+    }
+
+    /// Empty unless it has a valid policy and is a plain durable pull consumer.
+    public Optional<QueuePolicy> queuePolicy() {
+        String text = metadata.get(QueuePolicy.METADATA_KEY);
+        boolean isPlain = !isPush()
+                && !ephemeral
+                && ackPolicy == AckPolicy.EXPLICIT
+                && deliverPolicy != DeliverPolicy.LAST_PER_SUBJECT
+                && singleFilter
+                && !priority.isEnabled();
+        return text != null && isPlain ? QueuePolicy.tryParse(text) : Optional.empty();
     }
 
     public boolean isPush() {

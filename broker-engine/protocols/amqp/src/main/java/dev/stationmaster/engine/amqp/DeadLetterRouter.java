@@ -1,6 +1,6 @@
 package dev.stationmaster.engine.amqp;
 
-import dev.stationmaster.engine.jsapi.QueueRequest.EvictionReason;
+import dev.stationmaster.engine.message.QueuePolicy.EvictionReason;
 import dev.stationmaster.engine.stationclient.EvictedMessages;
 import dev.stationmaster.engine.stationclient.EvictedMessages.Result;
 import dev.stationmaster.engine.stationclient.PublishResult;

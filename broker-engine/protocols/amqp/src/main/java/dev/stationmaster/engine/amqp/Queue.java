@@ -1,6 +1,6 @@
 package dev.stationmaster.engine.amqp;
 
-import dev.stationmaster.engine.consumer.QueuePolicy;
+import dev.stationmaster.engine.message.QueuePolicy;
 import dev.stationmaster.engine.stationclient.GroupSpec;
 import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationSpec;
@@ -115,7 +115,8 @@ record Queue(
                         ? arguments.deliveriesMax()
                         : GroupSpec.of(group()).deliveriesMax(),
                 true,
-                hasPolicy() ? Optional.of(arguments.policy()) : Optional.empty());
+                hasPolicy() ? Optional.of(arguments.policy()) : Optional.empty(),
+                false);
     }
 
     Queue with(Kind changed) {

@@ -1,8 +1,8 @@
 package dev.stationmaster.engine.amqp;
 
-import dev.stationmaster.engine.consumer.QueuePolicy;
-import dev.stationmaster.engine.consumer.QueuePolicy.Overflow;
 import dev.stationmaster.engine.contract.AmqpDefinitions;
+import dev.stationmaster.engine.message.QueuePolicy;
+import dev.stationmaster.engine.message.QueuePolicy.Overflow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

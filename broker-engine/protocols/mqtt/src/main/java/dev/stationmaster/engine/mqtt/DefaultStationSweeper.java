@@ -35,6 +35,9 @@ final class DefaultStationSweeper {
     private final Set<String> inProgress = ConcurrentHashMap.newKeySet();
     private final Map<Backlog, Progress> progress = new ConcurrentHashMap<>();
 
+    /// By station ID and partition. Messages without a topic stay, so the first sequence does not tell.
+    private final Map<String, Long> trimmedBelow = new ConcurrentHashMap<>();
+
     /// What one session has in one partition since its last connection.
     private record Backlog(String session, String connection, long stationId, int partition) {}
 
@@ -83,16 +86,22 @@ final class DefaultStationSweeper {
             if (Math.max(usage.fill(), topicFill) < 0.5) {
                 continue;
             }
-            long middle = usage.firstSequence() + (usage.lastSequence() - usage.firstSequence() + 1) / 2;
+            String partition = log.stationId() + "/" + log.number();
+            long first = Math.max(usage.firstSequence(), trimmedBelow.getOrDefault(partition, 0L));
+            long middle = first + (usage.lastSequence() - first + 1) / 2;
             boolean isSaved = saveBacklogs(log, middle, usage.lastSequence());
             // A session that cannot be saved must not keep all clients from using new topics.
             if (topicFill > (isSaved ? 1 : 1.5)) {
+                // Waits for the copies that are running.
+                slots.acquireUninterruptibly(CONCURRENCY);
+                slots.release(CONCURRENCY);
                 LOG.warn(
                         "Removed the oldest {} messages of station mqtt: it had {} distinct topics, and the heap allows {};"
                                 + " reuse topics, or raise --node-memory",
                         log.removeTopicsBelow(middle),
                         usage.topics(),
                         topicsMax / partitions.size());
+                trimmedBelow.put(partition, middle);
             }
         }
     }

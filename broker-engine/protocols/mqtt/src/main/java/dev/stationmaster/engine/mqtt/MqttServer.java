@@ -36,6 +36,7 @@ public final class MqttServer implements ChannelServer {
                 retained,
                 cleanup,
                 shares,
+                new FilterBudget(),
                 new BrokerStatistics(index, retained, startNanos));
         this.defaultStation = new DefaultStationSweeper(stations, index, sessions);
         this.sweeper = new SessionSweeper(index, sessions, stations.liveness());

@@ -16,6 +16,7 @@ record MqttServices(
         RetainedMessages retained,
         RetainedCleanup cleanup,
         SharedSubscriptions shares,
+        FilterBudget filters,
         BrokerStatistics statistics) {
 
     StationServices stations() {

@@ -253,8 +253,9 @@ final class SessionSources {
         }
         // A group of the whole station starts like one of the SDKs, at the first message.
         GroupSpec usual = GroupSpec.of(source.key().sharedGroup());
-        return new GroupSpec(
+        GroupSpec group = new GroupSpec(
                 usual.name(), keys, !fromStart && !keys.isEmpty(), usual.ackWait(), usual.deliveriesMax(), true);
+        return group.asTransient();
     }
 
     private Member.Handler handlerOf(Open opened) {

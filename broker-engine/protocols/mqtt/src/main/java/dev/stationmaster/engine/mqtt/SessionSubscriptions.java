@@ -31,6 +31,7 @@ final class SessionSubscriptions {
     private final MessageDispatcher dispatcher;
     private final SessionSources sources;
     private final SubscriptionIndex active;
+    private final FilterBudget.Account budget;
 
     /// Each leaves a shared subscription.
     private final Map<TopicFilter, Runnable> memberships = new HashMap<>(0);
@@ -55,6 +56,7 @@ final class SessionSubscriptions {
         this.dispatcher = dispatcher;
         this.active = dispatcher.subscriptions();
         this.stored = stored;
+        this.budget = scope.services().filters().open();
         Map<Long, String> stations = stored == null ? Map.of() : stored.record().stations();
         this.sources = new SessionSources(scope, dispatcher, stored != null, stations, this::followLater);
     }
@@ -175,7 +177,9 @@ final class SessionSubscriptions {
                 TopicFilter filter = TopicFilter.parse(entry.text());
                 if (active.get(entry.text()) == null && !added.contains(filter)) {
                     requireRoom(active.size() + added.size());
+                    requireReadableByAllNodes(filter);
                     plan.admit(filter);
+                    budget.charge(filter, active.size() + added.size());
                     added.add(filter);
                 } else if (blockedAtStart.contains(filter)) {
                     plan.admit(filter);
@@ -190,6 +194,18 @@ final class SessionSubscriptions {
         }
         String problem = firstProblem;
         return () -> respond(PacketWriter.SUBACK, request.packetId(), codes, problem);
+    }
+
+    /// A node of an earlier release would resume such a filter as a member of each station's group of that name.
+    private void requireReadableByAllNodes(TopicFilter filter) {
+        if (stored != null
+                && filter.isShared()
+                && filter.beginsWithWildcard()
+                && !scope.services().stations().hasFeatureLevel(MqttLimits.FEATURE_LEVEL)) {
+            throw new MqttException(
+                    ReasonCode.TOPIC_FILTER_INVALID,
+                    "a persistent session can share a filter that begins with a wildcard once all nodes are upgraded");
+        }
     }
 
     private void requireRoom(int filterCount) {
@@ -257,6 +273,7 @@ final class SessionSubscriptions {
     }
 
     private void deactivate(TopicFilter filter) {
+        budget.refund(filter);
         dispatcher.retained().cancel(filter);
         dispatcher.statistics().remove(filter);
         Optional.ofNullable(memberships.remove(filter)).ifPresent(Runnable::run);
@@ -340,6 +357,7 @@ final class SessionSubscriptions {
 
     /// The connection has ended.
     void close() {
+        budget.close();
         scope.services().statistics().countSubscriptions(-reportedCount);
         memberships.values().forEach(Runnable::run);
     }

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.mqtt;
 
 import dev.stationmaster.engine.stationclient.BlockingCalls;
+import dev.stationmaster.engine.stationclient.GroupInfo;
 import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException;
@@ -16,7 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Ends a shared subscription with its last session (section 4.8.2 of the specification). Its group on a station that
-/// its filter names stays, like any other group of that station. Thread-safe.
+/// its filter names stays, like any other group of that station, and so does one of an earlier release.
+/// Thread-safe.
 ///
 /// Connected members are counted by [Presence], and offline ones by their records. If a group outlives its members
 /// because their node failed, the next first member skips its backlog.
@@ -121,6 +123,7 @@ final class SharedSubscriptions {
         for (Station station : candidates) {
             try {
                 if (BlockingCalls.await(node.admin().describeGroup(station.name(), group))
+                        .filter(GroupInfo::isTransient)
                         .isPresent()) {
                     BlockingCalls.await(action.apply(station.name(), group).thenApply(_ -> true));
                 }

@@ -1,7 +1,5 @@
-package dev.stationmaster.engine.consumer;
+package dev.stationmaster.engine.message;
 
-import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
-import dev.stationmaster.engine.consumer.ConsumerConfig.DeliverPolicy;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -65,18 +63,14 @@ public record QueuePolicy(
         }
     }
 
-    /// Empty unless the consumer has a valid policy and is a plain durable pull consumer.
-    public static Optional<QueuePolicy> of(ConsumerConfig config) {
-        String text = config.metadata().get(METADATA_KEY);
-        if (text == null
-                || config.isPush()
-                || config.ephemeral()
-                || config.ackPolicy() != AckPolicy.EXPLICIT
-                || config.deliverPolicy() == DeliverPolicy.LAST_PER_SUBJECT
-                || !config.singleFilter()
-                || config.priority().isEnabled()) {
-            return Optional.empty();
-        }
+    /// Why a message leaves a queue for its dead-letter exchange without a consumer's action.
+    public enum EvictionReason {
+        EXPIRED,
+        OVERFLOW
+    }
+
+    /// The inverse of [#format]; empty if the text is not valid.
+    public static Optional<QueuePolicy> tryParse(String text) {
         try {
             return Optional.of(parse(text));
         } catch (IllegalArgumentException _) {
