@@ -90,7 +90,13 @@ class RabbitRolesTest {
         Map<String, String> topics =
                 Map.of("user", "app", "vhost", "/", "exchange", "amq.topic", "write", "^dev1", "read", ".*");
         RabbitExport export = RabbitExport.of(
-                Map.of("permissions", List.of(permission("/", ".*", ".*", ".*")), "topic_permissions", List.of(topics)),
+                Map.of(
+                        "queues",
+                        List.of(Map.of("name", "jobs", "vhost", "/")),
+                        "permissions",
+                        List.of(permission("/", ".*", ".*", ".*")),
+                        "topic_permissions",
+                        List.of(topics)),
                 null);
 
         Role role = new RabbitRoles(export, _ -> new RolePrefix("", "vhost."), STATIONS).of("app", omissions);
