@@ -248,6 +248,27 @@ class AmqpQueuesTest {
     }
 
     @Test
+    void anAutoDeleteQueueEndsWithoutDeadLetteringWhatItsConsumerHeld() throws Exception {
+        fill("overflow", Map.of());
+        publisher.queueDeclare("brief", true, false, true, deadLettersTo("overflow", Map.of("x-max-length", 0)));
+        Inbox inbox = consume(consumer, "brief");
+        await().atMost(TIMEOUT)
+                .until(() -> node().admin()
+                                .describeGroup("brief", "amqp")
+                                .get()
+                                .orElseThrow()
+                                .waitingMembers()
+                        == 1);
+        publish(publisher, "", "brief", "held");
+        inbox.next();
+
+        consumer.close();
+
+        publish(publisher, "", "overflow", "later");
+        assertThat(drain(publisher, "overflow")).containsExactly("later");
+    }
+
+    @Test
     void aConsumerTimeoutClosesTheChannelAndRequeues() throws Exception {
         fill("slow", Map.of("x-consumer-timeout", 1), "job");
 

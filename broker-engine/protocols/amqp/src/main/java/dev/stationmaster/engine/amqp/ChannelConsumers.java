@@ -280,13 +280,18 @@ final class ChannelConsumers {
     /// Requeues what is unacknowledged. Completes when the settlements are recorded and unused queues are deleted.
     CompletableFuture<Void> close() {
         stop();
-        settle(unacked.removeAll(), Settlement.RETRY);
+        // Deleted first, as in RabbitMQ: requeued messages could overflow into the dead-letter exchange.
         return deadLetters
                 .drained()
+                .thenCompose(_ -> deleteUnusedQueues(consumers.values()))
+                .handle((_, _) -> {
+                    settle(unacked.removeAll(), Settlement.RETRY);
+                    return deadLetters.drained();
+                })
+                .thenCompose(drained -> drained)
                 .thenCompose(_ -> {
                     List.copyOf(members).forEach(this::leave);
                     return departures;
-                })
-                .thenCompose(_ -> deleteUnusedQueues(consumers.values()));
+                });
     }
 }
