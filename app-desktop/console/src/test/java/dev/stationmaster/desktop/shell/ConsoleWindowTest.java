@@ -296,7 +296,7 @@ class ConsoleWindowTest extends WindowTest {
         assertThat(link.calls).doesNotContain("remove audit");
         robot.clickOn("#dialog-typed").write("audit");
         assertThat(act.isDisabled()).isFalse();
-        robot.clickOn("#dialog-act");
+        robot.interact(() -> robot.lookup("#dialog-act").queryButton().fire());
         await().atMost(Duration.ofSeconds(60)).until(() -> link.calls.contains("remove audit"));
     }
 

@@ -65,7 +65,7 @@ class MendDialogTest extends WindowTest {
         becomes(robot, true);
         assertThat(robot.lookup("#mend-samples").queryAs(Pane.class).getChildren())
                 .hasSize(5);
-        robot.clickOn("#dialog-act");
+        robot.interact(() -> robot.lookup("#dialog-act").queryButton().fire());
         assertThat(sent).containsExactly(List.of(PayloadEdit.parse("amount=number(amount)")));
         assertThat(rooms.desk().dialogs().open()).isFalse();
     }
@@ -77,7 +77,7 @@ class MendDialogTest extends WindowTest {
         assertThat(robot.lookup("#mend-edit-0").queryAs(TextField.class).getText())
                 .isEqualTo("-region");
         becomes(robot, true);
-        robot.clickOn("#dialog-act");
+        robot.interact(() -> robot.lookup("#dialog-act").queryButton().fire());
         assertThat(sent).hasToString("[[-region, -trace]]");
     }
 

@@ -68,7 +68,7 @@ class GroupScreensTest extends WindowTest {
         robot.clickOn("#act-keep-longer");
         seen(robot, "#change-command");
         assertThat(robot.lookup("#change-command").queryLabeled().getText()).contains("age=14d");
-        robot.clickOn("#dialog-act");
+        robot.interact(() -> robot.lookup("#dialog-act").queryButton().fire());
 
         await().until(() -> link.calls.contains("change orders"));
         assertThat(link.changes.getLast().retentionValue()).isEqualTo(14 * 86_400);

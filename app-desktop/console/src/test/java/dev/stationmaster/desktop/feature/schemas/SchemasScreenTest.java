@@ -102,7 +102,7 @@ class SchemasScreenTest extends WindowTest {
         fire(robot, "#schema-example");
         assertThat(text.getText()).isEqualTo(SchemaExamples.of("json"));
         await().until(() -> verdict.getText().equals("The schema is valid."));
-        robot.clickOn("#dialog-act");
+        robot.interact(() -> robot.lookup("#dialog-act").queryButton().fire());
         await().until(() -> link.calls.contains("schema wagon json"));
     }
 
