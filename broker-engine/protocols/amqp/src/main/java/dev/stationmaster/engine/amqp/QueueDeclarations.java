@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /// One connection's requests about queues, with its user's rights. Thread-safe; the methods block unless they say
 /// otherwise.
 final class QueueDeclarations {
-    static final int QUEUES_MAX = 20_000;
+    static final int QUEUES_MAX = 10_000;
 
     private static final String GENERATED_PREFIX = "amq.gen-";
     private static final int ATTEMPTS_MAX = 100;

@@ -67,10 +67,11 @@ final class Sweeper {
         if (queue.settings().isExclusive() && isProcessLost(queue)) {
             return true;
         }
-        if (services.usage().isInUse(queue)) {
+        long expiresMillis = queue.settings().arguments().expiresMillis();
+        if ((expiresMillis < 0 && !queue.settings().isAutoDelete())
+                || services.usage().isInUse(queue)) {
             return false;
         }
-        long expiresMillis = queue.settings().arguments().expiresMillis();
         if (expiresMillis >= 0
                 && hasLasted("unused", queue, Duration.ofMillis(expiresMillis).plus(GRACE))) {
             return true;

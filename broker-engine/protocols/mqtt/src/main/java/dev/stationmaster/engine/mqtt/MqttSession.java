@@ -157,7 +157,7 @@ final class MqttSession implements ClientIdRegistry.Holder {
             filters.addAll(texts);
             return batch.add(next);
         };
-        add.test(first);
+        boolean _ = add.test(first);
         connection.takeQueued(add);
         // A subscription starts after what its client has published before.
         connection.pauseUntil(
