@@ -112,13 +112,15 @@ class StoredDataTest {
     private static void assertOpensWith(
             SortedMap<String, JsonNode> expected, Path data, Map<String, String> environment) throws Exception {
         List<JsonNode> events = storedEvents(data);
+        SortedMap<String, JsonNode> migrated = QueueMigration.applyTo(expected);
         try (ClusterProcess cluster = ClusterProcess.start(LAUNCHER, environment, data);
                 ClusterClient client = new ClusterClient(cluster)) {
             // The gateway learns of stations and groups by polling.
             await().atMost(TIMEOUT)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(500))
-                    .untilAsserted(() -> ClusterContents.assertMatch(expected, ClusterContents.read(client)));
+                    .untilAsserted(() -> ClusterContents.assertMatch(
+                            migrated, QueueMigration.withoutRevisions(ClusterContents.read(client))));
             assertCredentialsWork(client);
             assertStreamContinues(client, expected);
             assertSchemaIsEnforced(client);
