@@ -44,7 +44,7 @@ class DefinitionsApiTest {
             HttpResponse<String> created = RunningGateway.post(url, request.replace("ann@", "bob@"), login);
             assertThat(created.statusCode()).isEqualTo(200);
             assertThat(gateway.metadata.users().byName("bob@example.com")).isPresent();
-            assertThat(RunningGateway.post(url, request.replace("\"app\"", "\"app@example.com\""), login)
+            assertThat(RunningGateway.post(url, request.replace("\"app\"", "\"app+1@example.com\""), login)
                             .body())
                     .as("an application user")
                     .contains("Invalid username");

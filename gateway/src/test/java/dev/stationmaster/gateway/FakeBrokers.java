@@ -11,6 +11,9 @@ import dev.stationmaster.engine.contract.ConsumerPause;
 import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.contract.DeliveryEvents;
+import dev.stationmaster.engine.contract.ExchangeGraph;
+import dev.stationmaster.engine.contract.ExchangeRequests;
+import dev.stationmaster.engine.contract.ExchangeRoute;
 import dev.stationmaster.engine.contract.MovesReply;
 import dev.stationmaster.engine.contract.RebalanceRequest;
 import dev.stationmaster.engine.contract.ReplicasRequest;
@@ -56,6 +59,9 @@ import tools.jackson.databind.JsonNode;
 /// the replies
 /// that the brokers give. Every request that a gateway makes is understood or answered with no responders.
 public final class FakeBrokers implements Brokers {
+    private static final ExchangeGraph NO_EXCHANGES =
+            new ExchangeGraph("/", List.of("/"), List.of(), List.of(), List.of(), 0, 0, List.of());
+
     static final int MAX_PAYLOAD = 4096;
 
     record Stored(long sequence, long millis, List<Map.Entry<String, String>> headers, byte[] payload) {}
@@ -297,6 +303,9 @@ public final class FakeBrokers implements Brokers {
                     yield stationsReply(name, body.path("streams").asBoolean(false));
                 }
                 case AmqpRequests.EXPORT -> AmqpDefinitions.NONE;
+                case AmqpRequests.ROLE_PREFIX -> new AmqpRequests.RolePrefix("", "vhost.");
+                case ExchangeRequests.GRAPH -> NO_EXCHANGES;
+                case ExchangeRequests.ROUTE, ExchangeRequests.SEND -> new ExchangeRoute(NO_EXCHANGES, 0, "", List.of());
                 case "$SM.API.GROUP.STATS.r1-1" -> statsReply();
                 case "$SM.API.STATION.CREATE" -> {
                     int partitions = body.path("partitions_number").asInt();
@@ -319,7 +328,7 @@ public final class FakeBrokers implements Brokers {
                     yield Map.of("error", "");
                 }
                 case "$memphis_schema_attachments", "$memphis_schema_detachments" -> schemaCall(body);
-                case "$SM.API.DLS.RESEND" -> {
+                case "$SM.API.DLS.RESEND", "$SM.API.DLS.RESEND_EDITED" -> {
                     if (resendsBeforeOutage.getAndDecrement() <= 0) {
                         throw new BrokerException(Kind.UNAVAILABLE, "no broker can be reached");
                     }

@@ -88,9 +88,7 @@ class StoredKindsTest {
                                         false,
                                         false,
                                         Map.of("x-max-length", 3, "x-message-ttl", 600_000)),
-                        c -> c.hasStream("latest$1")
-                                && c.info("latest$1").at("/config/max_msgs").asLong() == 3
-                                && c.info("latest$1").at("/config/max_age").asLong() == 600_000_000_000L);
+                        StoredKindsTest::hasQueueLimits);
             case STATION -> new Sample(c -> c.nodes.createStation("orders", 2), c -> c.hasStream("orders$2"));
             case STREAM ->
                 new Sample(
@@ -208,6 +206,13 @@ class StoredKindsTest {
                                 .get(RowRetention.DEAD_LETTER_HOURS)
                                 .equals(Optional.of("99")));
         };
+    }
+
+    private static boolean hasQueueLimits(EmbeddedCluster cluster) throws Exception {
+        return cluster.hasStream("latest$1")
+                && cluster.nats().jetStreamManagement().getConsumers("latest$1").stream()
+                        .map(group -> group.getConsumerConfiguration().getMetadata())
+                        .anyMatch(metadata -> metadata.containsValue("overflow=drop-head ttl-ms=600000 max-length=3"));
     }
 
     private static boolean isBound(EmbeddedCluster cluster) throws Exception {
