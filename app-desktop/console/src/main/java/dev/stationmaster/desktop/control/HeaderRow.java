@@ -7,7 +7,8 @@ import javafx.scene.layout.HBox;
 
 /// A header or an AMQP property of a message: its name, its value, and its type unless it is text.
 public final class HeaderRow extends HBox {
-    private static final double NAME_WIDTH = 190;
+    private static final double NAME_WIDTH = 150;
+    private static final double VALUE_WIDTH_MIN = 48;
 
     public HeaderRow(AmqpProperties.Row row) {
         super(10);
@@ -15,7 +16,9 @@ public final class HeaderRow extends HBox {
         getStyleClass().add("pair-row");
         Label name = Labels.text(row.name(), "mono", "muted");
         name.setMinWidth(NAME_WIDTH);
-        getChildren().addAll(name, Labels.paragraph(row.value(), "mono"));
+        Label value = Labels.paragraph(row.value(), "mono");
+        value.setMinWidth(VALUE_WIDTH_MIN);
+        getChildren().addAll(name, value);
         if (!row.type().isEmpty()) {
             Label type = Labels.text(row.type(), "faint", "small");
             type.setMinWidth(USE_PREF_SIZE);
