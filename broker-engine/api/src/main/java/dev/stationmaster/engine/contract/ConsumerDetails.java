@@ -17,17 +17,30 @@ public record ConsumerDetails(String consumer) {
     /// @param skippedCount messages skipped under this leader because no replica has an intact copy
     /// @param skipped the sequences of the latest 100 of them
     /// @param awaitingRepair sequence of the damaged message that delivery waits for, 0 for none
+    /// @param keyOrder null unless the consumer is ordered by key
     public record Reply(
             ConsumerResult result,
             List<Reader> readers,
             List<InHand> inHand,
             long skippedCount,
             List<Long> skipped,
-            long awaitingRepair) {
+            long awaitingRepair,
+            @Nullable KeyOrderStatus keyOrder) {
         public Reply {
             readers = List.copyOf(readers);
             inHand = List.copyOf(inHand);
             skipped = List.copyOf(skipped);
+        }
+
+        /// Not ordered by key.
+        public Reply(
+                ConsumerResult result,
+                List<Reader> readers,
+                List<InHand> inHand,
+                long skippedCount,
+                List<Long> skipped,
+                long awaitingRepair) {
+            this(result, readers, inHand, skippedCount, skipped, awaitingRepair, null);
         }
 
         /// Without damaged messages.
@@ -43,18 +56,75 @@ public record ConsumerDetails(String consumer) {
                 @JsonProperty("inHand") List<InHand> inHand,
                 @JsonProperty("skippedCount") @Nullable Long skippedCount,
                 @JsonProperty("skipped") @Nullable List<Long> skipped,
-                @JsonProperty("awaitingRepair") @Nullable Long awaitingRepair) {
+                @JsonProperty("awaitingRepair") @Nullable Long awaitingRepair,
+                @JsonProperty("keyOrder") @Nullable KeyOrderStatus keyOrder) {
             return new Reply(
                     result,
                     readers,
                     inHand,
                     Objects.requireNonNullElse(skippedCount, 0L),
                     Objects.requireNonNullElse(skipped, List.of()),
-                    Objects.requireNonNullElse(awaitingRepair, 0L));
+                    Objects.requireNonNullElse(awaitingRepair, 0L),
+                    keyOrder);
         }
 
         public static Reply without(ConsumerResult why) {
             return new Reply(why, List.of(), List.of());
+        }
+
+        public static Builder builder() {
+            return new Builder();
+        }
+
+        public static final class Builder {
+            private ConsumerResult result = ConsumerResult.DONE;
+            private List<Reader> readers = List.of();
+            private List<InHand> inHand = List.of();
+            private long skippedCount;
+            private List<Long> skipped = List.of();
+            private long awaitingRepair;
+            private @Nullable KeyOrderStatus keyOrder;
+
+            private Builder() {}
+
+            public Builder result(ConsumerResult value) {
+                result = value;
+                return this;
+            }
+
+            public Builder readers(List<Reader> value) {
+                readers = value;
+                return this;
+            }
+
+            public Builder inHand(List<InHand> value) {
+                inHand = value;
+                return this;
+            }
+
+            public Builder skippedCount(long value) {
+                skippedCount = value;
+                return this;
+            }
+
+            public Builder skipped(List<Long> value) {
+                skipped = value;
+                return this;
+            }
+
+            public Builder awaitingRepair(long value) {
+                awaitingRepair = value;
+                return this;
+            }
+
+            public Builder keyOrder(@Nullable KeyOrderStatus value) {
+                keyOrder = value;
+                return this;
+            }
+
+            public Reply build() {
+                return new Reply(result, readers, inHand, skippedCount, skipped, awaitingRepair, keyOrder);
+            }
         }
     }
 
