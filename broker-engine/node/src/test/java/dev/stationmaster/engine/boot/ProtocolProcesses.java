@@ -6,6 +6,7 @@ import dev.stationmaster.engine.ChildJvm;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.NodeConfigFile;
 import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.Permissions;
 import dev.stationmaster.metadata.User;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,22 +16,36 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The nodes of a [ProtocolCluster] as three processes, which can be killed. Each has metadata of its own with root.
+/// The nodes of a [ProtocolCluster] as processes, which can be killed. Each has metadata of its own with the users.
 public final class ProtocolProcesses implements AutoCloseable {
     private final Path logs;
     private final List<NodeConfig> configs;
+    private final List<String> users;
     private final Map<Integer, Process> processes = new ConcurrentHashMap<>();
 
+    /// Three nodes with root.
     public ProtocolProcesses(Path data, Path logs) throws Exception {
-        this.logs = logs;
-        this.configs = ProtocolCluster.format(data, 3, Optional.empty(), "");
+        this(data, logs, 3, List.of());
     }
 
-    /// @param arguments the configuration file, and root's password hash, which must be the same on all nodes
+    /// @param users besides root; each may use station `mqtt` and those that begin with the user's name and `-`
+    public ProtocolProcesses(Path data, Path logs, int size, List<String> users) throws Exception {
+        this.logs = logs;
+        this.configs = ProtocolCluster.format(data, size, Optional.empty(), "");
+        this.users = users;
+    }
+
+    /// @param arguments the configuration file, the password hash, which must be the same on all nodes, and the users
     public static void main(String[] arguments) throws Exception {
         NodeConfig config = NodeConfigFile.read(Path.of(arguments[0]));
         MetadataStores stores = MetadataStores.inMemory();
         stores.users().create(User.create(ProtocolCluster.ROOT, User.UserType.ROOT, arguments[1]));
+        for (String user : List.of(arguments).subList(2, arguments.length)) {
+            List<String> stations = List.of("mqtt", user + "-*");
+            stores.users()
+                    .create(User.create(user, User.UserType.APPLICATION, arguments[1])
+                            .withPermissions(Optional.of(new Permissions(stations, stations, List.of(), List.of()))));
+        }
         new NodeDirectory(config).prepareStart();
         Node.ofCluster(config, _ -> stores).start();
         System.out.println("ready");
@@ -47,10 +62,11 @@ public final class ProtocolProcesses implements AutoCloseable {
         for (int node : nodes) {
             Path file = logs.resolve("node-" + node + ".json");
             NodeConfigFile.write(file, configs.get(node - 1));
+            ProcessBuilder builder = ChildJvm.builder(ProtocolProcesses.class, file.toString(), ProtocolCluster.HASH);
+            builder.command().addAll(users);
             processes.put(
                     node,
-                    ChildJvm.builder(ProtocolProcesses.class, file.toString(), ProtocolCluster.HASH)
-                            .redirectError(ProcessBuilder.Redirect.appendTo(
+                    builder.redirectError(ProcessBuilder.Redirect.appendTo(
                                     logs.resolve("node-" + node + ".log").toFile()))
                             .start());
         }

@@ -3,24 +3,30 @@ package dev.stationmaster.engine.mqtt;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.stationmaster.testing.TestPorts;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A Mosquitto on a free loopback port that admits everybody. A test is skipped where it is not installed.
 final class Mosquitto implements AutoCloseable {
-    private static final Path PROGRAM = Path.of(System.getProperty("mosquitto", "/usr/sbin/mosquitto"));
-
     private final int port = TestPorts.next(1).getFirst();
     private final Process process;
 
     /// @param settings further lines of its configuration
     Mosquitto(Path folder, String settings) throws IOException {
-        assumeTrue(Files.isExecutable(PROGRAM), PROGRAM + " is not installed");
+        Optional<Path> program = Stream.of(
+                        (System.getenv("PATH") + File.pathSeparator + "/usr/sbin").split(File.pathSeparator))
+                .map(directory -> Path.of(directory, "mosquitto"))
+                .filter(Files::isExecutable)
+                .findFirst();
+        assumeTrue(program.isPresent(), "mosquitto is not installed; run .ci/install-tools mosquitto");
         Path config = folder.resolve("mosquitto.conf");
         Files.writeString(
                 config, "listener " + port + " 127.0.0.1\nallow_anonymous true\nset_tcp_nodelay true\n" + settings);
-        process = new ProcessBuilder(PROGRAM.toString(), "-c", config.toString())
+        process = new ProcessBuilder(program.orElseThrow().toString(), "-c", config.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("mosquitto.log").toFile())
                 .start();

@@ -288,7 +288,7 @@ public final class MqttTestClient implements AutoCloseable {
         return packet;
     }
 
-    private static Received received(MqttMessage packet) {
+    static Received received(MqttMessage packet) {
         MqttPublishMessage publish = (MqttPublishMessage) packet;
         try {
             return new Received(

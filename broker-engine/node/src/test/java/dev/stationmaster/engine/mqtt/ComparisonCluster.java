@@ -1,0 +1,172 @@
+package dev.stationmaster.engine.mqtt;
+
+import static dev.stationmaster.engine.boot.ProtocolCluster.PASSWORD;
+import static dev.stationmaster.engine.boot.ProtocolCluster.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.stationmaster.engine.NodeConfig;
+import dev.stationmaster.engine.boot.ProtocolProcesses;
+import io.nats.client.Connection;
+import io.nats.client.ErrorListener;
+import io.nats.client.JetStreamOptions;
+import io.nats.client.Message;
+import io.nats.client.Nats;
+import io.nats.client.Options;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Our side of the comparison with Mosquitto: nodes in processes, whose stations come and go and whose leaders can be
+/// killed. Thread-safe.
+final class ComparisonCluster implements AutoCloseable {
+    static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
+    static final Duration RETRY_BACKOFF = Duration.ofMillis(200);
+
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private final ProtocolProcesses processes;
+    private final AtomicInteger kills = new AtomicInteger();
+    private Connection nats;
+
+    ComparisonCluster(Path folder, int size, List<String> users) throws Exception {
+        processes = new ProtocolProcesses(Files.createDirectories(folder.resolve("data")), folder, size, users);
+    }
+
+    void start() throws Exception {
+        processes.start(processes.configs().stream().map(NodeConfig::node).toList());
+        Options.Builder options = Options.builder()
+                .userInfo(ROOT, PASSWORD)
+                .maxReconnects(-1)
+                .connectionTimeout(REQUEST_TIMEOUT)
+                .errorListener(new ErrorListener() {});
+        processes
+                .configs()
+                .forEach(node ->
+                        options.server("nats://127.0.0.1:" + node.ports().client()));
+        nats = await().atMost(RECOVERY_TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> Nats.connect(options.build()), _ -> true);
+        for (int node = 1; node <= size(); node++) {
+            int port = mqttPort(node);
+            await().atMost(RECOVERY_TIMEOUT).ignoreExceptions().untilAsserted(() -> {
+                try (MqttTestClient client = new MqttTestClient(port)) {
+                    assertThat(MqttTestClient.code(client.connect(MqttTestClient.v5(""))))
+                            .isZero();
+                    client.publish("sync", "");
+                }
+            });
+        }
+    }
+
+    int size() {
+        return processes.configs().size();
+    }
+
+    int mqttPort(int node) {
+        return processes.configs().get(node - 1).protocols().mqtt();
+    }
+
+    int kills() {
+        return kills.get();
+    }
+
+    void createStation(String name, int partitions) throws InterruptedException {
+        request(
+                "$memphis_station_creations",
+                Map.of("name", name, "username", ROOT, "partitions_number", partitions, "replicas", size()),
+                "");
+    }
+
+    void deleteStation(String name) throws InterruptedException {
+        request(
+                "$memphis_station_destructions",
+                Map.of("station_name", name, "username", ROOT),
+                "Station " + name + " does not exist");
+    }
+
+    /// Repeats the request once leaders are being killed.
+    ///
+    /// @param alreadyDone the response if an earlier attempt has had its effect
+    private void request(String subject, Map<String, Object> body, String alreadyDone) throws InterruptedException {
+        long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
+        String response = tryRequest(subject, body);
+        while (!response.isEmpty() && kills() > 0 && System.nanoTime() < deadline) {
+            Thread.sleep(RETRY_BACKOFF);
+            response = tryRequest(subject, body);
+            response = response.equals(alreadyDone) ? "" : response;
+        }
+        assertThat(response).as("%s %s", subject, body).isEmpty();
+    }
+
+    private String tryRequest(String subject, Map<String, Object> body) throws InterruptedException {
+        try {
+            Message response = nats.requestWithTimeout(subject, JSON.writeValueAsBytes(body), RECOVERY_TIMEOUT)
+                    .get((kills() > 0 ? REQUEST_TIMEOUT : MqttTestClient.TIMEOUT).toSeconds(), TimeUnit.SECONDS);
+            return new String(response.getData(), StandardCharsets.UTF_8);
+        } catch (ExecutionException | TimeoutException | CancellationException e) {
+            return e.toString();
+        }
+    }
+
+    void killMetaLeader() throws IOException {
+        killLeader(this::metaLeader);
+    }
+
+    void killStreamLeader(String stream) throws IOException {
+        JetStreamOptions options =
+                JetStreamOptions.builder().requestTimeout(Duration.ofSeconds(2)).build();
+        killLeader(() -> nodeNumber(nats.jetStreamManagement(options)
+                .getStreamInfo(stream)
+                .getClusterInfo()
+                .getLeader()));
+    }
+
+    /// Starts the node again once another one leads.
+    private void killLeader(Callable<Integer> leader) throws IOException {
+        int killed = await().atMost(RECOVERY_TIMEOUT).ignoreExceptions().until(leader, _ -> true);
+        kills.incrementAndGet();
+        processes.kill(killed);
+        await().atMost(RECOVERY_TIMEOUT).ignoreExceptions().until(leader, node -> node != killed);
+        processes.start(List.of(killed));
+    }
+
+    private int metaLeader() throws IOException {
+        int monitor = processes
+                .configs()
+                .get(nodeNumber(nats.getServerInfo().getServerName()) - 1)
+                .ports()
+                .monitor();
+        try (InputStream page =
+                URI.create("http://127.0.0.1:" + monitor + "/jsz").toURL().openStream()) {
+            return nodeNumber(JSON.readTree(page).at("/meta_cluster/leader").asString());
+        }
+    }
+
+    private static int nodeNumber(String name) {
+        return Integer.parseInt(name.replaceAll("\\D", ""));
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        try (processes) {
+            if (nats != null) {
+                nats.close();
+            }
+        }
+    }
+}
