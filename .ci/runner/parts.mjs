@@ -74,6 +74,7 @@ export const PARTS = [
     commands: { go: `${SUITES} go || ${SUITES} go --again`, wire: `${SUITES} wire` },
     tools: ["nats-server", "go-client"],
   },
+  { name: "mqtt", classes: ["MosquittoComparisonTest", "MosquittoBridgeTest", "MqttClientsTest"], tools: ["mosquitto", "paho"] },
   { name: "amqp", classes: ["AmqpDifferentialTest", "AmqpFrameworksTest", "AmqpExpiryFaultsTest"], tools: ["rabbitmq", "celery", "spring-amqp"] },
   {
     name: "packages",

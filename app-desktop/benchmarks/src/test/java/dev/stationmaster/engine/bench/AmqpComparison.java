@@ -7,7 +7,6 @@ import com.rabbitmq.client.MessageProperties;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -78,42 +77,10 @@ public final class AmqpComparison {
         return index < args.length ? Integer.parseInt(args[index]) : byDefault;
     }
 
-    /// Pair 0 warms both brokers up and is not counted. The broker that goes first changes with each pair.
     private static void alternate(Broker ours, Broker rabbit, int pairs, String unit, Measurement measurement)
             throws Exception {
-        List<Broker> brokers = List.of(ours, rabbit);
-        double[][] values = new double[2][pairs];
-        double[] ratios = new double[pairs];
-        for (int pair = 0; pair <= pairs; pair++) {
-            double[] taken = new double[2];
-            for (int turn = 0; turn < 2; turn++) {
-                int side = (pair + turn) % 2;
-                taken[side] = measurement.take(brokers.get(side));
-            }
-            print(pair == 0 ? "warm-up" : "pair " + pair, taken[0], taken[1], taken[0] / taken[1], unit);
-            if (pair > 0) {
-                values[0][pair - 1] = taken[0];
-                values[1][pair - 1] = taken[1];
-                ratios[pair - 1] = taken[0] / taken[1];
-            }
-        }
-        print("median", median(values[0]), median(values[1]), median(ratios), unit);
-    }
-
-    private static void print(String label, double ours, double rabbit, double ratio, String unit) {
-        System.out.printf(
-                Locale.ROOT,
-                "%-8s Stationmaster %,.1f, RabbitMQ %,.1f %s; ratio %.2f%n",
-                label,
-                ours,
-                rabbit,
-                unit,
-                ratio);
-    }
-
-    private static double median(double[] values) {
-        double[] sorted = Arrays.stream(values).sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+        new AlternatedPairs(rabbit.name(), pairs)
+                .run(unit, () -> measurement.take(ours), () -> measurement.take(rabbit));
     }
 
     /// Returns the median milliseconds of `count` declarations, one after the other.
@@ -129,7 +96,7 @@ public final class AmqpComparison {
             }
         }
         forEach(broker, queues, Channel::queueDelete);
-        return median(millis);
+        return AlternatedPairs.median(millis);
     }
 
     private static double rate(Broker broker, int messages) throws Exception {

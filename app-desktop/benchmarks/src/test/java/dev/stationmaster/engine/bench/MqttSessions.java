@@ -79,7 +79,7 @@ public final class MqttSessions {
         Phase connecting = new Phase(node);
         forEach(count, CONCURRENT_CONNECTS, i -> {
             sessions[i] = connect(port, "device-" + i, false);
-            sessions[i].subscribe(STATION + "/" + i + "/commands");
+            sessions[i].subscribe(List.of(STATION + "/" + i + "/commands"), 1);
         });
         System.out.printf(
                 Locale.ROOT,

@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntFunction;
 
 /// A minimal blocking MQTT 3.1.1 client for load generators, which works against any broker.
@@ -55,12 +56,16 @@ final class RawMqttClient implements AutoCloseable {
                 .array();
     }
 
-    /// With QoS 1.
-    void subscribe(String filter) throws IOException {
-        write(0x82, new byte[] {0, 1}, string(filter), new byte[] {1});
-        expect(SUBACK);
-        if (body[2] != 1) {
-            throw new IOException("The broker refused filter " + filter + " with return code " + (body[2] & 0xff));
+    /// Sends a SUBSCRIBE for each filter, and then reads the responses.
+    void subscribe(List<String> filters, int qos) throws IOException {
+        for (int id = 1; id <= filters.size(); id++) {
+            write(0x82, new byte[] {(byte) (id >> 8), (byte) id}, string(filters.get(id - 1)), new byte[] {(byte) qos});
+        }
+        for (String filter : filters) {
+            expect(SUBACK);
+            if (body[2] != qos) {
+                throw new IOException("The broker refused filter " + filter + " with return code " + (body[2] & 0xff));
+            }
         }
     }
 
@@ -79,6 +84,13 @@ final class RawMqttClient implements AutoCloseable {
             for (int ready = in.available() / 4; ready > 0; ready--, acknowledged++) {
                 expect(PUBACK);
             }
+        }
+    }
+
+    /// Reads messages of QoS 0.
+    void skip(int messages) throws IOException {
+        for (int i = 0; i < messages; i++) {
+            read(PUBLISH);
         }
     }
 
