@@ -23,6 +23,11 @@ public record ClientChanges(Consumer<AuditEntry> log, InstantSource clock) {
         tell(from, "", action, target, message);
     }
 
+    /// Also for a request of the gateway, whose own entry does not know of the loss.
+    public void recordLoss(ClientIdentity from, String action, String target, String message) {
+        log.accept(new AuditEntry(0, "", action, target, message, from.user(), from.address(), clock.instant()));
+    }
+
     /// A change that the page of this station shows.
     public void tellOfStation(ClientIdentity from, String action, String station, String message) {
         tell(from, station, action, station, message);

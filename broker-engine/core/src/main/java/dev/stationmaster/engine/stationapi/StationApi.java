@@ -70,6 +70,7 @@ public final class StationApi {
             ResentAcks acks,
             ClientChanges changes,
             DefaultStationSettings defaults,
+            DeletionHook deletions,
             int node) {
 
         /// @deprecated ignores the cluster's station defaults; use the constructor with [DefaultStationSettings]
@@ -98,6 +99,7 @@ public final class StationApi {
                     acks,
                     changes,
                     DefaultStationSettings.builtIn(),
+                    new DeletionHook(),
                     node);
         }
     }
@@ -112,7 +114,13 @@ public final class StationApi {
         SchemaShelf shelf = new SchemaShelf(rooms.stores(), rooms.directory());
         Access access = new Access(rooms.directory());
         Stations stations = new Stations(
-                router, rooms.directory(), rooms.meta(), rooms.roster(), rooms.changes(), rooms.defaults());
+                router,
+                rooms.directory(),
+                rooms.meta(),
+                rooms.roster(),
+                rooms.changes(),
+                rooms.defaults(),
+                rooms.deletions());
         SchemaRequests schemas = new SchemaRequests(rooms.stores(), shelf, stations, access);
         StationRequests station = new StationRequests(stations, schemas, access);
         ProducerRequests producers = new ProducerRequests(stations, shelf, rooms.roster(), access, rooms.node());

@@ -30,6 +30,7 @@ public final class StationOperations {
     private final GroupDurables durables;
     private final ClientRoster roster;
     private final ResentAcks resentAcks;
+    private final DeletionHook deletions;
 
     /// An operation was refused or could not be completed.
     public static final class Failure extends RuntimeException {
@@ -61,7 +62,9 @@ public final class StationOperations {
                 services.meta(),
                 services.roster(),
                 services.changes(),
-                services.defaults());
+                services.defaults(),
+                services.deletions());
+        this.deletions = services.deletions();
         this.durables = new GroupDurables(services.inquiries(), groups);
         this.roster = services.roster();
         this.resentAcks = services.acks();
@@ -96,6 +99,11 @@ public final class StationOperations {
         for (long value : new long[] {1, 0}) {
             require(stations.setAckBasedRetention(station, value));
         }
+    }
+
+    /// Does not block.
+    public DeletionHook deletions() {
+        return deletions;
     }
 
     public void deleteStation(StationRef station, ClientIdentity from) {

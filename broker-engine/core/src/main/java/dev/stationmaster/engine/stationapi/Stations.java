@@ -37,6 +37,7 @@ final class Stations {
     private final ClientRoster roster;
     private final ClientChanges changes;
     private final DefaultStationSettings defaults;
+    private final DeletionHook deletions;
 
     Stations(
             Router router,
@@ -44,13 +45,15 @@ final class Stations {
             MetaClient meta,
             ClientRoster roster,
             ClientChanges changes,
-            DefaultStationSettings defaults) {
+            DefaultStationSettings defaults,
+            DeletionHook deletions) {
         this.router = router;
         this.directory = directory;
         this.meta = meta;
         this.roster = roster;
         this.changes = changes;
         this.defaults = defaults;
+        this.deletions = deletions;
     }
 
     StationRef.Settings defaults() {
@@ -137,6 +140,18 @@ final class Stations {
     }
 
     Problem remove(String name, ClientIdentity from) {
+        CompletableFuture<Problem> result = new CompletableFuture<>();
+        String loss = deletions.run(name, () -> {
+            result.complete(delete(name, from));
+            return result.resultNow().isNone();
+        });
+        if (!loss.isEmpty()) {
+            changes.recordLoss(from, "station-remove", name, loss);
+        }
+        return result.resultNow();
+    }
+
+    private Problem delete(String name, ClientIdentity from) {
         return switch (await(meta.deleteStation(name))) {
             case Result.Done<StationRef> _ -> {
                 roster.removeStation(name);

@@ -135,7 +135,12 @@ public final class TopicListener {
         return client.onExecutor(CompletableFuture.supplyAsync(() -> isPast(sequences), services.executor()));
     }
 
-    private synchronized boolean isPast(List<Long> sequences) {
+    /// As [#hasReturned], but the messages may still be in the buffer, which outlasts the station.
+    public CompletableFuture<Boolean> hasBuffered(List<Long> sequences) {
+        return client.onExecutor(CompletableFuture.supplyAsync(() -> hasRead(sequences), services.executor()));
+    }
+
+    private boolean hasRead(List<Long> sequences) {
         for (int i = 0; i < cursors.size(); i++) {
             Cursor cursor = cursors.get(i);
             long read = Math.max(cursor.next - 1, cursor.isLive ? services.tailPosition(cursor.partition) : 0);
@@ -143,7 +148,12 @@ public final class TopicListener {
                 return false;
             }
         }
-        return buffer.stream().allMatch(message -> message.sequence() > sequences.get(message.partition() - 1));
+        return true;
+    }
+
+    private synchronized boolean isPast(List<Long> sequences) {
+        return hasRead(sequences)
+                && buffer.stream().allMatch(message -> message.sequence() > sequences.get(message.partition() - 1));
     }
 
     public void close() {

@@ -143,6 +143,7 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
                         acks,
                         changes,
                         new DefaultStationSettings(stores.settings(), () -> 1),
+                        new DeletionHook(),
                         1)));
         roster.start();
         office.start();

@@ -78,7 +78,8 @@ public abstract class ChannelProvider<S extends ChannelServer> implements Protoc
         usedServer().ifPresent(ChannelServer::sweep);
     }
 
-    private Optional<S> usedServer() {
+    /// Empty while the cluster has not used the protocol.
+    protected final Optional<S> usedServer() {
         synchronized (host) {
             boolean isUsed = host.isServing() && (server != null || hasStoredState(host));
             return isUsed ? Optional.of(server()) : Optional.empty();

@@ -4,6 +4,8 @@ import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.stationclient.StationBackend;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,13 @@ public record ProtocolApi(StationBackend backend) {
     public <Q, R> NodePoll<Q, R> poll(
             String name, Class<Q> requestType, Class<R> responseType, Function<Q, R> handler) {
         return new NodePoll<>(backend, name, requestType, responseType, handler);
+    }
+
+    /// Wraps each deletion of a station that this node carries out. Only one protocol may call it.
+    ///
+    /// @param handler as in `DeletionHook.set`
+    public void aroundDeletions(BiFunction<String, BooleanSupplier, String> handler) {
+        backend.operations().deletions().set(handler);
     }
 
     private void respond(Message request, Object response) {

@@ -46,6 +46,7 @@ import dev.stationmaster.engine.scaling.InternalStreamReplicas;
 import dev.stationmaster.engine.scaling.ScaleApi;
 import dev.stationmaster.engine.stationapi.ClientRoster;
 import dev.stationmaster.engine.stationapi.DefaultStationSettings;
+import dev.stationmaster.engine.stationapi.DeletionHook;
 import dev.stationmaster.engine.stationapi.LostNodes;
 import dev.stationmaster.engine.stationapi.ResentAcks;
 import dev.stationmaster.engine.stationapi.StationApi;
@@ -282,6 +283,7 @@ final class StreamPart {
                 changes,
                 new DefaultStationSettings(
                         open.settings(), () -> groups().nodes().size()),
+                new DeletionHook(),
                 config.node()));
         new StationApi(first.router(), groups()).serve(stations);
         stations.map(this::backend).ifPresent(protocols::setBackend);

@@ -6,6 +6,7 @@ import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.KeyFilter;
 import dev.stationmaster.engine.stationclient.PartitionLog;
 import dev.stationmaster.engine.stationclient.RecordTable;
+import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationMessage;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.TopicAddress;
@@ -19,11 +20,13 @@ import org.slf4j.LoggerFactory;
 final class BacklogSaver {
     private static final Logger LOG = LoggerFactory.getLogger(BacklogSaver.class);
 
+    private final StationClient node;
     private final SessionRecords sessions;
     private final RecordTable table;
     private final RecordTable subscriptions;
 
     BacklogSaver(StationServices stations, SessionRecords sessions) {
+        this.node = stations.openDetached("", ApplicationMessage.PROTOCOL, "mqtt-backlogs");
         this.sessions = sessions;
         this.table = stations.table(SavedMessage.TABLE);
         this.subscriptions = stations.table(StoredSubscriptions.TABLE);
@@ -39,17 +42,19 @@ final class BacklogSaver {
             return after;
         }
         SessionRecord session = found.record();
-        SubscriptionIndex filters = filtersOf(name, session);
-        if (filters.size() == 0 || !session.stations().containsValue(TopicAddress.DEFAULT_STATION)) {
+        SubscriptionIndex filters = filtersOf(name, session, 1);
+        boolean hasGroup = session.stations().containsValue(TopicAddress.DEFAULT_STATION);
+        if (filters.size() == 0 || !(hasGroup || hasLostStation(session))) {
             return last;
         }
-        long start = Math.max(Math.max(after, log.ackFloor(name)), session.savedThrough(log.stationId(), log.number()));
+        long floor = hasGroup ? log.ackFloor(name) : 0;
+        long start = Math.max(Math.max(after, floor), session.savedThrough(log.stationId(), log.number()));
         Copier copier = new Copier(name, session, start);
         Set<KeyFilter> keys = SourcePlan.defaultKeys(filters.cover());
         while (copier.through < last && !copier.isFull) {
             PartitionLog.Page page = log.read(copier.through, keys);
             List<SavedMessage> due = page.messages().stream()
-                    .filter(message -> isDue(filters, name, log.stationId(), message))
+                    .filter(message -> isDue(filters, name, log.stationId(), message, 1))
                     .map(message -> new SavedMessage(log.stationId(), message))
                     .toList();
             copier.copy(due, page.through());
@@ -61,21 +66,37 @@ final class BacklogSaver {
         return copier.through;
     }
 
-    private SubscriptionIndex filtersOf(String name, SessionRecord session) {
+    /// Its next connection then creates a group that starts at the default station's first message.
+    private boolean hasLostStation(SessionRecord session) {
+        return session.stations().entrySet().stream()
+                .anyMatch(group -> node.station(group.getValue())
+                        .filter(station -> station.id() == group.getKey())
+                        .isEmpty());
+    }
+
+    /// How many more copies a session may have that has this many.
+    long room(int count) {
+        return await(table.bytes()) >= MqttLimits.SAVED_BYTES
+                ? 0
+                : Math.min(MqttLimits.SESSION_SAVED_MESSAGES - count, MqttLimits.SAVED_MESSAGES - await(table.count()));
+    }
+
+    /// Its subscriptions that are not shared and have at least this QoS.
+    SubscriptionIndex filtersOf(String name, SessionRecord session, int qosMin) {
         SubscriptionIndex filters = new SubscriptionIndex();
         Stream.concat(
                         session.subscriptions().stream(),
                         StoredSubscriptions.readPages(subscriptions, name, session).stream()
                                 .flatMap(page -> StoredSubscriptions.PageImage.parse(page).subscriptions().stream()))
                 .filter(subscription ->
-                        subscription.qos() > 0 && !subscription.filter().isShared())
+                        subscription.qos() >= qosMin && !subscription.filter().isShared())
                 .forEach(filters::put);
         return filters;
     }
 
-    private static boolean isDue(SubscriptionIndex filters, String name, long stationId, StationMessage stored) {
+    static boolean isDue(SubscriptionIndex filters, String name, long stationId, StationMessage stored, int qosMin) {
         ApplicationMessage message = ApplicationMessage.of(stored, false);
-        return message.qos() > 0
+        return message.qos() >= qosMin
                 && filters.matching(message.topic()).stream()
                         .anyMatch(subscription -> subscription.takes(stationId, stored, name));
     }
@@ -100,7 +121,7 @@ final class BacklogSaver {
         void copy(List<SavedMessage> messages, long pageEnd) {
             int room = messages.isEmpty() ? 0 : (int) Math.clamp(room(), 0, (long) messages.size());
             messages.subList(0, room).stream()
-                    .map(message -> table.put(message.keyIn(name, session), message.toBytes(), RecordTable.ANY))
+                    .map(message -> table.put(message.keyIn(name, session.id()), message.toBytes(), RecordTable.ANY))
                     .toList()
                     .forEach(BlockingCalls::await);
             count += room;
@@ -123,19 +144,16 @@ final class BacklogSaver {
             if (count < 0) {
                 count = 0;
                 await(table.create());
-                SavedMessage.forEach(table, name, session, record -> {
-                    if (SavedMessage.parse(record).isCommitted(session)) {
+                SavedMessage.forEach(table, name, session.id(), record -> {
+                    SavedMessage copy = SavedMessage.parse(record);
+                    if (!copy.isOfDefaultStation() || copy.isCommitted(session)) {
                         count++;
                     } else {
                         await(table.delete(record.key(), record.revision()));
                     }
                 });
             }
-            return await(table.bytes()) >= MqttLimits.SAVED_BYTES
-                    ? 0
-                    : Math.min(
-                            MqttLimits.SESSION_SAVED_MESSAGES - count,
-                            MqttLimits.SAVED_MESSAGES - await(table.count()));
+            return BacklogSaver.this.room(count);
         }
     }
 }

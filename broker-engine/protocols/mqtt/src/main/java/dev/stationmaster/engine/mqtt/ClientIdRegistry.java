@@ -5,6 +5,7 @@ import dev.stationmaster.engine.stationclient.StationServices;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,9 @@ final class ClientIdRegistry {
 
         /// The session's record was deleted or names another connection, possibly before this one wrote it.
         void onRecordChanged();
+
+        /// Completes on any thread; after `DRAIN`, with the shared subscriptions that no record lists.
+        CompletableFuture<List<ShareMember>> onDeletionStep(DeletionSteps.Step step);
     }
 
     ClientIdRegistry(StationServices stations) {
@@ -67,6 +71,10 @@ final class ClientIdRegistry {
 
     synchronized void remove(String name, Holder holder) {
         holders.remove(name, holder);
+    }
+
+    List<Holder> holders() {
+        return List.copyOf(holders.values());
     }
 
     Optional<Holder> holder(String name) {

@@ -37,6 +37,12 @@ final class IncomingPublishes {
         final int bytes;
         boolean isDone;
         boolean closes;
+        /// Whether it waits for the deletion of its station.
+        boolean isHeld;
+
+        @Nullable
+        CompletableFuture<Void> responded;
+
         ReasonCode code = ReasonCode.SUCCESS;
         String reason = "";
 
@@ -123,6 +129,17 @@ final class IncomingPublishes {
         return drained;
     }
 
+    /// As [#drained], but without the packets that come later or wait for the deletion of a station.
+    CompletableFuture<Void> flushed() {
+        for (Pending entry : pending.reversed()) {
+            if (!entry.isHeld) {
+                entry.responded = entry.responded == null ? new CompletableFuture<>() : entry.responded;
+                return entry.responded;
+            }
+        }
+        return CompletableFuture.completedFuture(null);
+    }
+
     private ApplicationMessage messageOf(MqttPublishMessage packet) {
         MqttProperties properties = packet.variableHeader().properties();
         if (properties.getProperty(PropertyIds.SUBSCRIPTION_IDENTIFIER) != null) {
@@ -177,6 +194,12 @@ final class IncomingPublishes {
             return;
         }
         TopicAddress address = client.locate(message.topic());
+        CompletableFuture<Void> hold = scope.services().deletions().holdOn(address.station());
+        entry.isHeld = hold != null;
+        if (hold != null) {
+            connection.pauseUntil(client.onExecutor(hold).thenRun(() -> prepare(entry, message, isResent)));
+            return;
+        }
         boolean lacksStation = address.station().equals(TopicAddress.DEFAULT_STATION)
                 && client.station(address.station()).isEmpty();
         boolean mustSave = message.qos() == 2 && !qos2.isGenerationSaved(entry.packetId);
@@ -302,6 +325,9 @@ final class IncomingPublishes {
         while (!pending.isEmpty() && pending.getFirst().isDone) {
             Pending first = pending.removeFirst();
             pendingBytes -= first.bytes;
+            if (first.responded != null) {
+                completeLater(first.responded);
+            }
             if (first.closes) {
                 connection.fail(new MqttException(first.code, first.reason));
             } else if (first.responseType != NO_RESPONSE && !connection.isClosed()) {

@@ -43,6 +43,9 @@ final class MessageDispatcher {
     /// The listeners that may have messages, in rotation.
     private final ArrayDeque<Ready> ready = new ArrayDeque<>(1);
 
+    /// The listeners on deleted stations. What they have buffered is older than what the other sources have.
+    private final ArrayDeque<Ready> ending = new ArrayDeque<>(0);
+
     private boolean isHeld;
     private boolean areMembersPaused;
     private boolean isScheduled;
@@ -76,6 +79,10 @@ final class MessageDispatcher {
 
     StatisticsFeed statistics() {
         return statistics;
+    }
+
+    SavedBacklog saved() {
+        return saved;
     }
 
     SubscriptionIndex subscriptions() {
@@ -125,6 +132,19 @@ final class MessageDispatcher {
         backlogEnds.put(stationId, lastSequences);
     }
 
+    /// Continues with the copies of the station's messages.
+    void onStationDeleted(long stationId) {
+        outgoing.replaceReceipts(stationId, saved::receiptFor);
+        saved.restart();
+        wake();
+    }
+
+    /// Sends what a listener on a deleted station has buffered, and then closes it.
+    void finish(Station station, TopicListener listener) {
+        ending.addLast(new Ready(station, listener));
+        wake();
+    }
+
     /// Holds everything back while the sources are ahead of the subscriptions.
     void setHeld(boolean held) {
         isHeld = held;
@@ -146,7 +166,7 @@ final class MessageDispatcher {
     }
 
     private boolean isReplaying() {
-        return retained.isActive() || saved.isActive();
+        return retained.isActive() || saved.isActive() || !ending.isEmpty();
     }
 
     private void updateMembers() {
@@ -192,7 +212,16 @@ final class MessageDispatcher {
         }
         SavedBacklog.Entry entry = retained.isActive() ? null : saved.poll();
         if (entry != null) {
-            dispatch(entry.saved().stationId(), entry.saved().message(), entry.receipt());
+            dispatchSaved(entry.saved(), entry.receipt());
+            return true;
+        }
+        if (!ending.isEmpty() && !retained.isActive()) {
+            Ready first = ending.getFirst();
+            first.listener()
+                    .poll()
+                    .ifPresentOrElse(
+                            message -> dispatch(first.station().id(), message, Receipt.NONE),
+                            () -> ending.removeFirst().listener().close());
             return true;
         }
         Ready next = isReplaying() ? null : ready.pollFirst();
@@ -216,6 +245,19 @@ final class MessageDispatcher {
             dispatch(source.station().id(), stored, Receipt.of(delivery));
         }
         updateMembers();
+    }
+
+    private void dispatchSaved(SavedMessage copy, Receipt receipt) {
+        if (copy.share().isEmpty()) {
+            dispatch(copy.stationId(), copy.message(), receipt);
+            return;
+        }
+        MqttSubscription subscription = subscriptions.get(copy.share());
+        ApplicationMessage message =
+                ApplicationMessage.of(copy.message(), scope.writer().isV5());
+        if (subscription == null || !isDeliverable(message.topic()) || !trySendShared(subscription, message, receipt)) {
+            receipt.ack();
+        }
     }
 
     /// Sends one copy for all matching subscriptions, with the highest of their QoS.
@@ -259,6 +301,9 @@ final class MessageDispatcher {
     /// An offline session collects QoS 0 only from a station that existed when it subscribed. The time alone does not
     /// decide, because it is from the leader's clock.
     private boolean isMissed(MqttSubscription subscription, long stationId, StationMessage stored) {
+        if (saved.isFromEarlierConnection(stationId)) {
+            return true;
+        }
         List<Long> ends = backlogEnds.get(stationId);
         return ends != null
                 && stored.partition() > 0
@@ -277,13 +322,14 @@ final class MessageDispatcher {
             delivery.ack();
         } else if (!isDeliverable(message.topic())) {
             delivery.giveUp("its key is not a valid MQTT topic");
-        } else if (!outgoing.trySend(
-                message,
-                subscription.optionsFor(message, subscription.retainAsPublished() && message.retain()),
-                Receipt.of(delivery),
-                null)) {
+        } else if (!trySendShared(subscription, message, Receipt.of(delivery))) {
             delivery.giveUp("it exceeds the maximum packet size of MQTT client " + scope.name());
         }
+    }
+
+    private boolean trySendShared(MqttSubscription subscription, ApplicationMessage message, Receipt receipt) {
+        boolean retain = subscription.retainAsPublished() && message.retain();
+        return outgoing.trySend(message, subscription.optionsFor(message, retain), receipt, null);
     }
 
     /// Other protocols can publish keys that would make an MQTT client disconnect.

@@ -1,9 +1,11 @@
 package dev.stationmaster.engine.mqtt;
 
 import dev.stationmaster.engine.protocolserver.ChannelProvider;
+import dev.stationmaster.engine.protocolserver.ProtocolApi;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.protocolserver.ProtocolHost;
 import dev.stationmaster.engine.stationclient.TopicAddress;
+import java.util.Optional;
 
 /// Provides MQTT. Thread-safe.
 public final class MqttProvider extends ChannelProvider<MqttServer> {
@@ -23,6 +25,18 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
     @Override
     public String name() {
         return "mqtt";
+    }
+
+    @Override
+    public void serve(ProtocolApi api) {
+        api.aroundDeletions((station, delete) -> {
+            Optional<MqttServer> server = usedServer();
+            if (server.isPresent()) {
+                return server.get().deleteStation(station, delete);
+            }
+            boolean _ = delete.getAsBoolean();
+            return "";
+        });
     }
 
     @Override

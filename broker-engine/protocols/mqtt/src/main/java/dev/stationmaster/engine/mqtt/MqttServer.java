@@ -6,6 +6,7 @@ import dev.stationmaster.engine.stationclient.Presence;
 import dev.stationmaster.engine.stationclient.StationServices;
 import io.netty.channel.Channel;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /// Serves MQTT 3.1, 3.1.1 and 5. Thread-safe.
 public final class MqttServer implements ChannelServer {
@@ -13,6 +14,7 @@ public final class MqttServer implements ChannelServer {
     private final SessionSweeper sweeper;
     private final AtomicBoolean isAnnounced = new AtomicBoolean();
     private final DefaultStationSweeper defaultStation;
+    private final StationDeletion deletion;
 
     /// @param startNanos of the node
     MqttServer(ProtocolContext context, String anonymousUser, int inflightMax, long startNanos) {
@@ -27,6 +29,8 @@ public final class MqttServer implements ChannelServer {
         SharedSubscriptions shares = new SharedSubscriptions(stations, index);
         SessionRecords sessions = new SessionRecords(stations, index, new WillPublisher(stations, retained), shares);
         stations.table(SessionRecords.TABLE).view().observe(index);
+        DeletionSteps steps = new DeletionSteps(stations, clients);
+        this.deletion = new StationDeletion(stations, steps, new BacklogSaver(stations, sessions));
         this.services = new MqttServices(
                 context,
                 anonymousUser,
@@ -35,6 +39,7 @@ public final class MqttServer implements ChannelServer {
                 sessions,
                 retained,
                 cleanup,
+                steps,
                 shares,
                 new FilterBudget(),
                 new BrokerStatistics(index, retained, startNanos));
@@ -46,6 +51,11 @@ public final class MqttServer implements ChannelServer {
     public void accept(Channel channel) {
         announce();
         new MqttConnection(services, channel).install();
+    }
+
+    /// As [StationDeletion#run].
+    String deleteStation(String name, BooleanSupplier delete) {
+        return deletion.run(name, delete);
     }
 
     /// Not at creation: a server also exists only to sweep the default station, which other protocols use too.

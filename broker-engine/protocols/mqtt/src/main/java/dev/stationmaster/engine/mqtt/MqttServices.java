@@ -15,6 +15,7 @@ record MqttServices(
         SessionRecords sessions,
         RetainedMessages retained,
         RetainedCleanup cleanup,
+        DeletionSteps deletions,
         SharedSubscriptions shares,
         FilterBudget filters,
         BrokerStatistics statistics) {

@@ -37,6 +37,7 @@ final class MqttSession implements ClientIdRegistry.Holder {
 
     private long expirySeconds;
     private boolean mayHaveRecord;
+    private boolean isPersistent;
     private boolean keepsWill;
 
     /// Written on the event loop, read by other connections that claim the ID.
@@ -72,7 +73,13 @@ final class MqttSession implements ClientIdRegistry.Holder {
             throw new MqttException(
                     ReasonCode.NOT_AUTHORIZED, "user " + user() + " may not write a will to station " + station);
         }
-        opened = client.onExecutor(services.clients().claim(scope.name(), this, request.isIdAssigned()))
+        // The backlog of a stored session may be being copied.
+        CompletableFuture<Void> mayOpen = request.isCleanStart()
+                ? CompletableFuture.completedFuture(null)
+                : services.deletions().ended();
+        opened = client.onExecutor(mayOpen.thenCompose(_ -> isClosing
+                        ? CompletableFuture.completedFuture(true)
+                        : services.clients().claim(scope.name(), this, request.isIdAssigned())))
                 .thenCompose(isGranted -> {
                     if (!isGranted) {
                         throw SessionRecords.belongsToAnotherUser(request.clientId());
@@ -102,6 +109,7 @@ final class MqttSession implements ClientIdRegistry.Holder {
                 dispatcher,
                 persistent == null ? null : new StoredSubscriptions(scope, persistent, session.pages()));
         parts = new Parts(new IncomingPublishes(scope, qos2), dispatcher, subscriptions, qos2);
+        isPersistent = persistent != null;
         keepsWill = true;
         scope.writer()
                 .accept(
@@ -249,6 +257,39 @@ final class MqttSession implements ClientIdRegistry.Holder {
     @Override
     public void onRecordChanged() {
         client.executor().execute(() -> opened.thenRun(this::verifyRecord));
+    }
+
+    @Override
+    public CompletableFuture<List<ShareMember>> onDeletionStep(DeletionSteps.Step step) {
+        return CompletableFuture.supplyAsync(() -> opened, client.executor())
+                .thenCompose(isOpen -> isOpen)
+                .thenCompose(
+                        _ -> parts == null || isClosing ? CompletableFuture.completedFuture(null) : run(step, parts))
+                .thenCompose(_ -> isClosing
+                        ? released.thenApply(_ -> List.of())
+                        : CompletableFuture.completedFuture(cleanShares(step)));
+    }
+
+    private CompletableFuture<Void> run(DeletionSteps.Step step, Parts open) {
+        if (step.phase() == DeletionSteps.Phase.HOLD) {
+            return open.incoming().flushed();
+        }
+        if (!open.subscriptions().concerns(step.station())) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return step.phase() == DeletionSteps.Phase.DRAIN
+                ? open.subscriptions().drain(step.stationId(), step.last())
+                : open.subscriptions().onStationDeleted(step.stationId());
+    }
+
+    private List<ShareMember> cleanShares(DeletionSteps.Step step) {
+        return parts == null || isPersistent || step.phase() != DeletionSteps.Phase.DRAIN
+                ? List.of()
+                : parts.subscriptions()
+                        .sharesOn(step.station())
+                        .map(share ->
+                                new ShareMember(scope.name(), connectionId(), user(), ShareMember.Kind.CLEAN, share))
+                        .toList();
     }
 
     private void verifyRecord() {

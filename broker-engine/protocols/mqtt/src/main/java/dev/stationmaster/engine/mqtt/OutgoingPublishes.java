@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -107,6 +108,16 @@ final class OutgoingPublishes {
             positions.putAll(unacknowledged);
         }
         return positions;
+    }
+
+    /// Gives the messages in flight from a deleted station other receipts.
+    void replaceReceipts(long stationId, Function<MessagePosition, Receipt> receipts) {
+        inFlight.replaceAll((_, sent) -> {
+            MessagePosition at = sent.position();
+            return at == null || at.inRetained() || at.stationId() != stationId
+                    ? sent
+                    : new InFlight(sent.qos(), receipts.apply(at), at);
+        });
     }
 
     boolean hasRetainedInFlight() {

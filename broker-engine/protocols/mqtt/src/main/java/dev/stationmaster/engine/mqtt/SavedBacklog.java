@@ -4,26 +4,35 @@ import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationMessage;
 import dev.stationmaster.engine.stationclient.StoredRecord;
-import dev.stationmaster.engine.stationclient.TopicAddress;
 import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads a resumed session's [SavedMessage]s, one page at a time, and deletes those that are acknowledged. Confined to
-/// the event loop.
+/// Reads a session's [SavedMessage]s, one page at a time, and deletes those that are acknowledged. Confined to the
+/// event loop.
 final class SavedBacklog {
     private static final Logger LOG = LoggerFactory.getLogger(SavedBacklog.class);
 
     private final SessionScope scope;
     private final @Nullable SessionRecord session;
+    private final String sessionId;
     private final Runnable onProgress;
+    /// By station ID and partition: the highest sequence that the session's group has handed to this connection.
+    private final Map<Long, Map<Integer, Long>> handedOver = new HashMap<>(0);
+    /// The copies whose message this connection has sent, or has dealt with otherwise.
+    private final Set<String> takenKeys = new HashSet<>(0);
     private final ArrayDeque<StoredRecord> page = new ArrayDeque<>(0);
     private CompletableFuture<Void> deletions = CompletableFuture.completedFuture(null);
     private long through;
     private boolean isReading;
     private boolean hasMorePages;
+    private boolean mustRestart;
 
     record Entry(SavedMessage saved, Receipt receipt) {}
 
@@ -33,8 +42,34 @@ final class SavedBacklog {
         this.scope = scope;
         this.session = session;
         this.onProgress = onProgress;
-        this.hasMorePages =
-                session != null && session.saved() != null && scope.client().mayRead(TopicAddress.DEFAULT_STATION);
+        this.sessionId = session == null ? scope.client().identity().connectionId() : session.id();
+        this.hasMorePages = session != null && table().exists();
+    }
+
+    /// @param sequences a live view, by partition, of what the session's group on the station has handed over
+    void track(long stationId, Map<Integer, Long> sequences) {
+        handedOver.put(stationId, sequences);
+    }
+
+    /// Whether a message of this station can only be a copy from before this connection.
+    boolean isFromEarlierConnection(long stationId) {
+        return session != null && !handedOver.containsKey(stationId);
+    }
+
+    /// Reads again, because the copies from a station count once it is deleted.
+    void restart() {
+        if (table().exists()) {
+            page.clear();
+            hasMorePages = true;
+            mustRestart = true;
+        }
+    }
+
+    /// For a message in flight whose station was deleted: its acknowledgement now deletes its copy.
+    Receipt receiptFor(MessagePosition at) {
+        String key = SavedMessage.keyOf(scope.name(), sessionId, at.stationId(), at.partition(), at.sequence());
+        takenKeys.add(key);
+        return new Deletion(key);
     }
 
     /// While this holds, newer messages must wait.
@@ -57,9 +92,6 @@ final class SavedBacklog {
     /// Null if there is none for now.
     @Nullable
     Entry poll() {
-        if (session == null) {
-            return null;
-        }
         for (StoredRecord record = page.pollFirst(); record != null; record = page.pollFirst()) {
             SavedMessage saved;
             try {
@@ -68,32 +100,59 @@ final class SavedBacklog {
                 LOG.warn("Skipped a saved message: {}", e.getMessage());
                 continue;
             }
+            if (!isAvailable(saved) || !takenKeys.add(record.key())) {
+                continue;
+            }
             long expiresAt = saved.message().expiresAtMillis();
             Receipt receipt = new Deletion(record.key());
-            if (saved.isCommitted(session) && (expiresAt == 0 || expiresAt > System.currentTimeMillis())) {
+            if (isDue(saved) && (expiresAt == 0 || expiresAt > System.currentTimeMillis())) {
                 return new Entry(saved, receipt);
             }
             receipt.ack();
         }
         if (hasMorePages && !isReading) {
-            read(session);
+            read();
         }
         return null;
     }
 
-    private void read(SessionRecord owner) {
+    private boolean isAvailable(SavedMessage saved) {
+        String station = saved.message().station();
+        return scope.client().mayRead(station)
+                && (saved.isOfDefaultStation()
+                        || scope.client()
+                                .station(station)
+                                .filter(now -> now.id() == saved.stationId())
+                                .isEmpty());
+    }
+
+    private boolean isDue(SavedMessage saved) {
+        if (saved.isOfDefaultStation()) {
+            return session != null && saved.isCommitted(session);
+        }
+        StationMessage message = saved.message();
+        return !saved.share().isEmpty()
+                || message.sequence()
+                        > handedOver.getOrDefault(saved.stationId(), Map.of()).getOrDefault(message.partition(), 0L);
+    }
+
+    private void read() {
         isReading = true;
+        through = mustRestart ? 0 : through;
+        mustRestart = false;
         scope.client()
-                .onExecutor(table().page(SavedMessage.filterOf(scope.name(), owner), through))
+                .onExecutor(table().page(SavedMessage.filterOf(scope.name(), sessionId), through))
                 .whenComplete((next, failure) -> {
                     if (failure != null) {
                         scope.connection().fail(failure);
                         return;
                     }
                     isReading = false;
-                    page.addAll(next.records());
-                    through = next.through();
-                    hasMorePages = !next.isLast();
+                    if (!mustRestart) {
+                        page.addAll(next.records());
+                        through = next.through();
+                        hasMorePages = !next.isLast();
+                    }
                     onProgress.run();
                 });
     }

@@ -251,8 +251,11 @@ final class SessionRecords {
         }
         RecordTable saved = stations.table(SavedMessage.TABLE);
         List<CompletableFuture<Long>> deletions = new ArrayList<>();
-        if (!record.stations().isEmpty() || record.saved() != null) {
-            SavedMessage.forEach(saved, name, record, copy -> deletions.add(saved.delete(copy.key(), RecordTable.ANY)));
+        if (!record.stations().isEmpty()
+                || record.saved() != null
+                || !record.subscriptions().isEmpty()) {
+            SavedMessage.forEach(
+                    saved, name, record.id(), copy -> deletions.add(saved.delete(copy.key(), RecordTable.ANY)));
         }
         deletions.forEach(BlockingCalls::await);
         await(table.delete(name, current));

@@ -6,6 +6,7 @@ import dev.stationmaster.engine.stationclient.Delivery;
 import dev.stationmaster.engine.stationclient.GroupSpec;
 import dev.stationmaster.engine.stationclient.KeyFilter;
 import dev.stationmaster.engine.stationclient.Member;
+import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationMessage;
 import dev.stationmaster.engine.stationclient.TopicAddress;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,8 @@ final class SessionSources {
 
     /// How long a client may still acknowledge a shared subscription's messages after unsubscribing.
     private static final long LEAVE_DELAY_SECONDS = 5;
+
+    private static final long DRAIN_POLL_MILLIS = 10;
 
     private final SessionScope scope;
     private final StationClient client;
@@ -58,6 +62,8 @@ final class SessionSources {
         final Map<Integer, Long> delivered = new HashMap<>(0);
 
         boolean isStarted;
+        /// Whether the listener was still behind when its station was about to be deleted.
+        boolean isIncomplete;
 
         Open(Source source, Credit credit) {
             this.source = source;
@@ -189,10 +195,55 @@ final class SessionSources {
     }
 
     private CompletableFuture<Void> deleteGroup(long stationId, String station) {
-        CompletableFuture<Void> deleted = isGone(stationId, station)
-                ? CompletableFuture.completedFuture(null)
-                : client.onExecutor(scope.services().sessions().deleteGroup(station, scope.name()));
-        return deleted.thenRun(() -> groupStations.remove(stationId));
+        if (isGone(stationId, station)) {
+            groupStations.remove(stationId);
+            dispatcher.onStationDeleted(stationId);
+            return CompletableFuture.completedFuture(null);
+        }
+        return client.onExecutor(scope.services().sessions().deleteGroup(station, scope.name()))
+                .thenRun(() -> groupStations.remove(stationId));
+    }
+
+    /// Waits until the station can be deleted without a gap or a change of order, but not beyond the deadline. A
+    /// persistent session is then disconnected, so that all of its backlog can be copied.
+    ///
+    /// @param last the station's last sequences
+    CompletableFuture<Void> drain(long stationId, List<Long> last, long deadlineNanos) {
+        Open own = open.get(new SourcePlan.Key(stationId, ""));
+        if (own == null || scope.connection().isClosed()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return isDrained(own, last).thenCompose(isDrained -> {
+            if (!isDrained && System.nanoTime() - deadlineNanos < 0) {
+                Executor later =
+                        CompletableFuture.delayedExecutor(DRAIN_POLL_MILLIS, TimeUnit.MILLISECONDS, client.executor());
+                return CompletableFuture.runAsync(() -> {}, later)
+                        .thenCompose(_ -> drain(stationId, last, deadlineNanos));
+            }
+            own.isIncomplete = !isDrained;
+            if (!isDrained && isPersistent) {
+                disconnect("station " + own.source.station().name()
+                        + " is being deleted; reconnect to receive its backlog");
+            }
+            return CompletableFuture.completedFuture(null);
+        });
+    }
+
+    /// A source that has not started waits for older messages of the default station, which must come first.
+    private CompletableFuture<Boolean> isDrained(Open own, List<Long> last) {
+        if (own.listener != null) {
+            return own.isStarted ? own.listener.hasBuffered(last) : own.listener.hasReturned(last);
+        }
+        return own.isStarted
+                ? Objects.requireNonNull(own.member).flush().thenApply(_ -> true)
+                : client.admin()
+                        .describeGroup(own.source.station().name(), scope.name())
+                        .thenApply(group -> group.isEmpty()
+                                || group.get().undelivered() + group.get().unacknowledged() == 0);
+    }
+
+    private void disconnect(String reason) {
+        scope.connection().fail(new MqttException(ReasonCode.ADMINISTRATIVE_ACTION, reason));
     }
 
     private CompletableFuture<Void> open(Source source, boolean fromStart, boolean isHeld) {
@@ -212,6 +263,9 @@ final class SessionSources {
                         opened.listener = listener;
                         onOpened(opened, isHeld);
                     });
+        }
+        if (!source.isShared()) {
+            dispatcher.saved().track(source.station().id(), opened.delivered);
         }
         GroupSpec group = groupOf(source, fromStart);
         return client.admin()
@@ -251,8 +305,12 @@ final class SessionSources {
         if (!source.isShared()) {
             return new GroupSpec(scope.name(), keys, !fromStart, SESSION_ACK_WAIT, -1, true);
         }
-        // A group of the whole station starts like one of the SDKs, at the first message.
-        GroupSpec usual = GroupSpec.of(source.key().sharedGroup());
+        return sharedGroup(source.key().sharedGroup(), keys, fromStart);
+    }
+
+    /// A group of the whole station starts like one of the SDKs, at the first message.
+    static GroupSpec sharedGroup(String name, List<KeyFilter> keys, boolean fromStart) {
+        GroupSpec usual = GroupSpec.of(name);
         GroupSpec group = new GroupSpec(
                 usual.name(), keys, !fromStart && !keys.isEmpty(), usual.ackWait(), usual.deliveriesMax(), true);
         return group.asTransient();
@@ -287,8 +345,13 @@ final class SessionSources {
     }
 
     private void close(Open closed) {
-        if (closed.listener != null) {
+        Station station = closed.source.station();
+        if (closed.listener != null && !isGone(station.id(), station.name())) {
             closed.listener.close();
+        } else if (closed.listener != null && closed.isIncomplete) {
+            disconnect("station " + station.name() + " was deleted with messages that this client had not received");
+        } else if (closed.listener != null) {
+            dispatcher.finish(station, closed.listener);
         }
         Member member = closed.member;
         if (member != null && closed.source.isShared() && closed.credit.held() > 0) {

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,6 +116,30 @@ final class SessionSubscriptions {
             report();
             dispatcher.wake();
             return follow().thenRun(() -> respond(PacketWriter.UNSUBACK, packetId, codes, ""));
+        });
+    }
+
+    boolean concerns(String station) {
+        return active.cover(station).findAny().isPresent()
+                || sharesOn(station).findAny().isPresent();
+    }
+
+    Stream<MqttSubscription> sharesOn(String station) {
+        return active.sharedFilters().stream()
+                .filter(filter -> filter.concerns(station))
+                .flatMap(filter -> Stream.ofNullable(active.get(filter.text())));
+    }
+
+    /// As [SessionSources#drain], also for a station that the session has not noticed yet.
+    CompletableFuture<Void> drain(long stationId, List<Long> last) {
+        long deadlineNanos = System.nanoTime() + DeletionSteps.DRAIN_TIMEOUT.toNanos();
+        return enqueue(this::follow).thenCompose(_ -> sources.drain(stationId, last, deadlineNanos));
+    }
+
+    CompletableFuture<Void> onStationDeleted(long stationId) {
+        return enqueue(() -> {
+            dispatcher.onStationDeleted(stationId);
+            return follow();
         });
     }
 

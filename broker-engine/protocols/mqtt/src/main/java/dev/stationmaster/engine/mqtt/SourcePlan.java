@@ -185,7 +185,7 @@ final class SourcePlan {
                         .toList();
         for (Station station : matching) {
             if (isWholeStationShare(filter)) {
-                Key key = new Key(station.id(), MqttNames.wholeStationGroup(filter.shareName()));
+                Key key = new Key(station.id(), groupOnStation(filter));
                 needed.add(new Source(key, station, Set.of(), filter));
             } else if (allowsFilters(station) && !station.name().equals(TopicAddress.DEFAULT_STATION)) {
                 needed.add(named(station, Stream.of(filter.pattern()), share));
@@ -206,9 +206,20 @@ final class SourcePlan {
     }
 
     private static Source named(Station station, Stream<String> patterns, @Nullable TopicFilter share) {
-        Set<KeyFilter> keys = patterns.map(pattern -> new TopicFilter("", pattern).keysAfterFirstLevel())
+        return source(station, stationKeys(patterns), share);
+    }
+
+    /// What the patterns select in a station that their first level matches.
+    static Set<KeyFilter> stationKeys(Stream<String> patterns) {
+        return patterns.map(pattern -> new TopicFilter("", pattern).keysAfterFirstLevel())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        return source(station, keys, share);
+    }
+
+    /// The group of a shared filter on a station other than the default one.
+    static String groupOnStation(TopicFilter share) {
+        return isWholeStationShare(share)
+                ? MqttNames.wholeStationGroup(share.shareName())
+                : MqttNames.filteredGroup(share);
     }
 
     private Optional<Source> defaultSource(Set<String> patterns, @Nullable TopicFilter share) {

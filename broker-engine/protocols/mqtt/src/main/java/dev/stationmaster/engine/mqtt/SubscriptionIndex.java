@@ -149,7 +149,6 @@ final class SubscriptionIndex {
         return subscriptions.values().stream()
                 .anyMatch(subscription -> !subscription.filter().isShared()
                         && subscription.isOlderThan(station.id())
-                        && (subscription.filter().beginsWithWildcard()
-                                || subscription.filter().firstLevel().equals(station.name())));
+                        && subscription.filter().concerns(station.name()));
     }
 }

@@ -58,6 +58,11 @@ record TopicFilter(String shareName, String pattern) {
         return pattern.charAt(0) == '+' || pattern.charAt(0) == '#';
     }
 
+    /// Whether its first level matches the station's name.
+    boolean concerns(String station) {
+        return beginsWithWildcard() || firstLevel().equals(station);
+    }
+
     String firstLevel() {
         return pattern.substring(0, levelEnd(pattern, 0));
     }

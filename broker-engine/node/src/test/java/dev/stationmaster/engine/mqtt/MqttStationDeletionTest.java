@@ -1,0 +1,248 @@
+package dev.stationmaster.engine.mqtt;
+
+import static dev.stationmaster.engine.mqtt.MqttTestClient.message;
+import static dev.stationmaster.engine.mqtt.MqttTestClient.numbers;
+import static dev.stationmaster.engine.mqtt.MqttTestClient.v3;
+import static dev.stationmaster.engine.mqtt.MqttTestClient.v5;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.engine.boot.ProtocolCluster;
+import dev.stationmaster.engine.stationclient.StoredRecord;
+import dev.stationmaster.testing.IntegrationTest;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders;
+import io.netty.handler.codec.mqtt.MqttMessageType;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What subscribers receive of a station that is deleted. Publishers, subscribers and the deletion use different nodes.
+@IntegrationTest
+class MqttStationDeletionTest extends MqttClusterSupport {
+    private static final int SESSION_EXPIRY = 0x11;
+    private static final int RECEIVE_MAXIMUM = 0x21;
+
+    private static ProtocolCluster cluster;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        cluster = ProtocolCluster.start(folder, 3);
+        cluster.services(1)
+                .openDetached("", "mqtt", "test")
+                .admin()
+                .declareTopicStation()
+                .join();
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Override
+    ProtocolCluster cluster() {
+        return cluster;
+    }
+
+    /// As an SDK does it, on node 1.
+    private static void delete(String station) throws Exception {
+        assertThat(cluster.request(
+                        "$memphis_station_destructions",
+                        Map.of("station_name", station, "username", ProtocolCluster.ROOT)))
+                .isEmpty();
+    }
+
+    /// With one message in flight at a time.
+    private static MqttMessageBuilders.ConnectBuilder slow(String id, boolean isPersistent) {
+        return v5(id).cleanSession(!isPersistent)
+                .properties(numbers(SESSION_EXPIRY, isPersistent ? 600 : 0, RECEIVE_MAXIMUM, 1));
+    }
+
+    private void sleep(String id, String filter) throws IOException {
+        MqttTestClient device = connect(2, slow(id, true));
+        device.subscribe(filter, 2);
+        device.disconnect();
+    }
+
+    private static List<StoredRecord> copies(String id) {
+        return cluster.services(1)
+                .table(SavedMessage.TABLE)
+                .page("mqtt-" + id + "/#", 0)
+                .join()
+                .records();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOfflineSessionKeepsItsBacklogInOrderThroughTwoDeletions(boolean isOlder) throws Exception {
+        String name = "doors-" + isOlder;
+        if (!isOlder) {
+            cluster.createStation(name, 2);
+        }
+        sleep(name, name + "/+");
+        MqttTestClient control = connect(3, v5(""));
+        control.publish(name + "/a", "1");
+        if (isOlder) {
+            cluster.createStation(name, 2);
+        }
+        control.publish(message(name + "/a", "2", 2));
+        control.publish(name + "/a/other", "not subscribed");
+        delete(name);
+        control.publish(name + "/a", "3");
+        cluster.createStation(name, 1);
+        control.publish(name + "/a", "4");
+        delete(name);
+        control.publish(name + "/a", "5");
+
+        MqttTestClient device = connect(2, slow(name, true));
+        control.publish(name + "/a", "6");
+
+        assertThat(device.take(6)).containsExactly("1", "2", "3", "4", "5", "6");
+        eventually().until(() -> copies(name).isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLaggingClientGetsEachMessageOnce(boolean isPersistent) throws Exception {
+        String name = "lifts-" + isPersistent;
+        cluster.createStation(name, 1);
+        MqttTestClient device = connect(2, slow(name, isPersistent));
+        device.subscribe(name + "/#", 1);
+        MqttTestClient control = connect(3, v5(""));
+        control.publish(name + "/a", "acknowledged");
+        device.take(1);
+        control.publish(name + "/a", "in flight");
+        control.publish(message(name + "/a", "QoS 0", 0));
+        control.publish(name + "/a", "waiting");
+        MqttTestClient.Received inFlight = device.receive();
+
+        delete(name);
+        control.publish(name + "/a", "later");
+        device.acknowledge(inFlight);
+
+        assertThat(device.take(3)).containsExactly("QoS 0", "waiting", "later");
+        eventually().until(() -> copies(name).isEmpty());
+    }
+
+    @Test
+    void aMessageInFlightIsSentAgainWithItsPacketId() throws Exception {
+        cluster.createStation("gates", 1);
+        MqttTestClient device = connect(2, slow("gates", true));
+        device.subscribe("gates/#", 1);
+        connect(3, v5("")).publish("gates/a", "open");
+        int packetId = device.receive().id();
+
+        delete("gates");
+        device.disconnect();
+
+        MqttTestClient.Received again = connect(2, slow("gates", true)).receive();
+        assertThat(again.text()).isEqualTo("open");
+        assertThat(again.id()).isEqualTo(packetId);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"wild, +/wild, false", "older, older/+, true", "whole, whole/#, false"})
+    void aSharedSubscriptionKeepsItsBacklog(String name, String pattern, boolean isOlder) throws Exception {
+        if (!isOlder) {
+            cluster.createStation(name, 1);
+        }
+        sleep(name, "$share/g/" + pattern);
+        if (isOlder) {
+            cluster.createStation(name, 1);
+        }
+        MqttTestClient control = connect(3, v5(""));
+        control.publish(name + "/" + name, "before");
+
+        delete(name);
+        control.publish(name + "/" + name, "after");
+
+        assertThat(connect(2, slow(name, true)).take(2)).containsExactly("before", "after");
+    }
+
+    @Test
+    void aCleanMemberGetsTheBacklogOfItsShare() throws Exception {
+        cluster.createStation("jobs", 1);
+        MqttTestClient worker = connect(2, slow("jobs", false));
+        worker.subscribe("$share/g/jobs/+", 1);
+        MqttTestClient control = connect(3, v5(""));
+        control.publish("jobs/a", "1");
+        control.publish("jobs/a", "2");
+
+        delete("jobs");
+        control.publish("jobs/a", "3");
+
+        assertThat(worker.take(4)).as("the one in flight comes twice").containsExactly("1", "1", "2", "3");
+    }
+
+    @Test
+    void nothingIsLostOrRefusedWhilePublishesContinue() throws Exception {
+        cluster.createStation("meters", 1);
+        sleep("meters", "meters/#");
+        MqttTestClient live = connect(2, v3(""));
+        live.subscribe("meters/#", 1);
+        MqttTestClient control = connect(3, v5(""));
+        List<String> sent = new ArrayList<>();
+
+        CompletableFuture<Boolean> deleted =
+                cluster.services(1).openDetached("", "test", "test").admin().deleteStation("meters");
+        for (int after = 0; after < 3; after += deleted.isDone() ? 1 : 0) {
+            sent.add(Integer.toString(sent.size()));
+            control.publish("meters/a", sent.getLast());
+        }
+
+        assertThat(deleted.join()).isTrue();
+        assertThat(live.take(sent.size())).isEqualTo(sent);
+        assertThat(connect(2, slow("meters", true)).take(sent.size())).isEqualTo(sent);
+    }
+
+    @Test
+    void aCopyNeedsTheRightToReadItsStation() throws Exception {
+        cluster.createStation("secret", 1);
+        cluster.addUser("guest", List.of("mqtt"), List.of());
+        MqttTestClient guest = connect(2, slow("guest", true).username("guest"));
+        guest.subscribe("+/code", 1);
+        guest.disconnect();
+        MqttTestClient control = connect(3, v5(""));
+        control.publish("secret/code", "private");
+
+        delete("secret");
+        control.publish("secret/code", "public");
+
+        assertThat(connect(2, slow("guest", true).username("guest")).take(1)).containsExactly("public");
+    }
+
+    @Test
+    void whatExceedsTheLimitsIsReported() throws Exception {
+        cluster.createStation("flood", 1);
+        sleep("flood", "flood/small");
+        MqttTestClient clean = connect(2, slow("", false));
+        clean.subscribe("flood/large", 1);
+        MqttTestClient control = connect(3, v5(""));
+        for (int i = 1; i <= MqttLimits.SESSION_SAVED_MESSAGES + 1; i++) {
+            control.send(message("flood/small", "x", 1).messageId(i + 100).build());
+        }
+        for (int i = 0; i <= MqttLimits.SESSION_SAVED_MESSAGES; i++) {
+            control.next(MqttMessageType.PUBACK);
+        }
+        for (int i = 0; i < 5; i++) {
+            control.publish("flood/large", "x".repeat(600_000));
+        }
+
+        delete("flood");
+
+        assertThat(clean.awaitClose()).isEqualTo(ReasonCode.ADMINISTRATIVE_ACTION.value());
+        eventually()
+                .untilAsserted(() -> assertThat(cluster.stores().audit().list(Long.MAX_VALUE, 100))
+                        .anyMatch(entry ->
+                                entry.message().contains("had not received: flood (the limit of 1000 copies")));
+    }
+}

@@ -1,0 +1,125 @@
+package dev.stationmaster.engine.mqtt;
+
+import dev.stationmaster.engine.stationclient.BlockingCalls;
+import dev.stationmaster.engine.stationclient.Presence;
+import dev.stationmaster.engine.stationclient.Station;
+import dev.stationmaster.engine.stationclient.StationClient;
+import dev.stationmaster.engine.stationclient.StationException;
+import dev.stationmaster.engine.stationclient.StationServices;
+import dev.stationmaster.engine.stationclient.TopicAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Deletes a station without changing what the subscribers of its topics receive. Publishes to those topics wait while
+/// the backlogs are copied, and then go to the default station, so the copies are complete and come first. Thread-safe.
+///
+/// A copy counts only once its station is gone, so a deletion that fails needs no rollback.
+final class StationDeletion {
+    private static final Logger LOG = LoggerFactory.getLogger(StationDeletion.class);
+    /// The gateway waits 20 s for the whole deletion.
+    private static final Duration TIMEOUT = Duration.ofSeconds(14);
+
+    private static final int NAMES_SHOWN = 10;
+
+    private final StationServices stations;
+    private final DeletionSteps steps;
+    private final BacklogSaver saver;
+    private final StationClient node;
+
+    StationDeletion(StationServices stations, DeletionSteps steps, BacklogSaver saver) {
+        this.stations = stations;
+        this.steps = steps;
+        this.saver = saver;
+        this.node = stations.openDetached("", ApplicationMessage.PROTOCOL, "mqtt-deletion");
+    }
+
+    /// Blocks. The station is deleted even if it cannot be read, which may be why it is deleted.
+    ///
+    /// @param delete runs once, and returns whether the station is gone
+    /// @return what could not be saved; `""` for nothing
+    String run(String name, BooleanSupplier delete) {
+        Station station = node.station(name).filter(this::mayHaveSubscribers).orElse(null);
+        if (station == null) {
+            boolean _ = delete.getAsBoolean();
+            return "";
+        }
+        long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
+        String id = hold(station, deadlineNanos);
+        try {
+            String loss =
+                    node.station(name).filter(now -> now.id() == station.id()).isPresent()
+                            ? save(station, id, deadlineNanos)
+                            : "";
+            if (!delete.getAsBoolean()) {
+                return "";
+            }
+            runStep(DeletionSteps.Phase.DELETED, id, station, List.of());
+            if (!loss.isEmpty()) {
+                LOG.warn("{}", loss);
+            }
+            return loss;
+        } finally {
+            runStep(DeletionSteps.Phase.RELEASE, id, station, List.of());
+        }
+    }
+
+    private boolean mayHaveSubscribers(Station station) {
+        return !station.isAckBased()
+                && !station.name().equals(TopicAddress.DEFAULT_STATION)
+                && stations.hasFeatureLevel(MqttLimits.FEATURE_LEVEL)
+                && (stations.table(SessionRecords.TABLE).exists()
+                        || stations.presence().count(Presence.TOPIC_SERVERS) > 0);
+    }
+
+    /// Lets another deletion of the same station end first, whose copies this one would discard.
+    ///
+    /// @return the deletion's ID
+    private String hold(Station station, long deadlineNanos) {
+        while (true) {
+            String id = UUID.randomUUID().toString();
+            if (runStep(DeletionSteps.Phase.HOLD, id, station, List.of()).stream()
+                            .noneMatch(DeletionSteps.Response::isContended)
+                    || System.nanoTime() - deadlineNanos >= 0) {
+                return id;
+            }
+            runStep(DeletionSteps.Phase.RELEASE, id, station, List.of());
+            BlockingCalls.backOff(Duration.ofMillis(ThreadLocalRandom.current().nextLong(50, 250)));
+        }
+    }
+
+    private String save(Station station, String id, long deadlineNanos) {
+        CompletableFuture<List<String>> saved = BlockingCalls.supply(() -> {
+            List<Long> last = BlockingCalls.await(node.lastSequences(station.name()));
+            List<ShareMember> cleanMembers = runStep(DeletionSteps.Phase.DRAIN, id, station, last).stream()
+                    .flatMap(response -> response.members().stream())
+                    .toList();
+            return new StationBacklogs(stations, saver, station, deadlineNanos).save(cleanMembers);
+        });
+        try {
+            List<String> incomplete =
+                    BlockingCalls.await(saved.orTimeout(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
+            return incomplete.isEmpty()
+                    ? ""
+                    : "Deleting station " + station.name() + " removed messages that " + incomplete.size()
+                            + " MQTT subscribers had not received: "
+                            + String.join(", ", incomplete.subList(0, Math.min(incomplete.size(), NAMES_SHOWN)));
+        } catch (StationException e) {
+            return "Deleting station " + station.name() + " may have removed messages that MQTT subscribers had not"
+                    + " received, because they could not be copied within " + TIMEOUT.toSeconds() + " s: "
+                    + e.getMessage();
+        }
+    }
+
+    private List<DeletionSteps.Response> runStep(
+            DeletionSteps.Phase phase, String id, Station station, List<Long> last) {
+        return steps.runEverywhere(
+                new DeletionSteps.Step(RecordJson.VERSION, phase, id, station.id(), station.name(), last));
+    }
+}
