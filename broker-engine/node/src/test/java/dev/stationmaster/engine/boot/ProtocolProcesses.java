@@ -18,6 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// The nodes of a [ProtocolCluster] as processes, which can be killed. Each has metadata of its own with the users.
 public final class ProtocolProcesses implements AutoCloseable {
+    /// Of [ProtocolCluster#PASSWORD] at bcrypt's lowest cost, so that many users can log in at once.
+    private static final String CHEAP_HASH = "$2a$04$Sz3kq8vB1mXc7LdT0pRwYeY3VsS6Meq.mMzTVil7F/onwniwgVzfS";
+
     private final Path logs;
     private final List<NodeConfig> configs;
     private final List<String> users;
@@ -35,7 +38,7 @@ public final class ProtocolProcesses implements AutoCloseable {
         this.users = users;
     }
 
-    /// @param arguments the configuration file, the password hash, which must be the same on all nodes, and the users
+    /// @param arguments the configuration file, root's password hash, which must be the same on all nodes, and users
     public static void main(String[] arguments) throws Exception {
         NodeConfig config = NodeConfigFile.read(Path.of(arguments[0]));
         MetadataStores stores = MetadataStores.inMemory();
@@ -43,7 +46,7 @@ public final class ProtocolProcesses implements AutoCloseable {
         for (String user : List.of(arguments).subList(2, arguments.length)) {
             List<String> stations = List.of("mqtt", user + "-*");
             stores.users()
-                    .create(User.create(user, User.UserType.APPLICATION, arguments[1])
+                    .create(User.create(user, User.UserType.APPLICATION, CHEAP_HASH)
                             .withPermissions(Optional.of(new Permissions(stations, stations, List.of(), List.of()))));
         }
         new NodeDirectory(config).prepareStart();

@@ -51,8 +51,14 @@ final class ComparedDevice implements AutoCloseable {
         this.id = id;
         this.walk = walk;
         this.expected = new ExpectedMessages(walk::mayRepeat);
-        this.reference = new ComparisonClient(expected::require);
+        this.reference = new ComparisonClient(this::onReferenceMessage);
         this.client = new ComparisonClient(this::onMessage);
+    }
+
+    private void onReferenceMessage(Message message) {
+        if (!walk.isDeletedWithStation(message)) {
+            expected.require(message);
+        }
     }
 
     private void onMessage(Message message) {

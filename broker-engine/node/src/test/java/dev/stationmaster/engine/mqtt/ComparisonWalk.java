@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,11 @@ final class ComparisonWalk {
     private final List<String> history = new ArrayList<>();
     private final Set<String> stations = new HashSet<>();
 
-    /// The topics whose retained message is in a station, and the stations that hold a backlog, by device.
-    private final Set<String> retainedInStation = new HashSet<>();
+    /// By topic: the retained payloads that were published into a station.
+    private final Map<String, String> retainedInStation = new HashMap<>();
+
+    /// The retained payloads whose station was deleted.
+    private final Set<String> deletedRetained = new HashSet<>();
 
     private final Set<Backlog> backlogs = new HashSet<>();
 
@@ -78,9 +82,7 @@ final class ComparisonWalk {
     /// @throws AssertionError with the steps up to the first difference
     void run() throws InterruptedException {
         try {
-            if (random.nextBoolean()) {
-                toggleStation(roots.getFirst());
-            }
+            toggleStation(roots.getFirst());
             for (int step = 0; step < STEPS; step++) {
                 step("m" + step);
             }
@@ -120,7 +122,8 @@ final class ComparisonWalk {
         } else if (choice < 14) {
             device.disconnect(random.nextBoolean());
         } else if (choice < 18) {
-            toggleStation(pick(roots));
+            // Deleting a backlog is otherwise rare.
+            toggleStation(backlogs.stream().map(Backlog::station).sorted().findFirst().orElse(pick(roots)));
         } else {
             boolean retain = random.nextInt(3) == 0;
             boolean clears = retain && random.nextInt(4) == 0;
@@ -175,7 +178,7 @@ final class ComparisonWalk {
             }
         }
         if (message.retain() && isInStation && !message.text().isEmpty()) {
-            retainedInStation.add(message.topic());
+            retainedInStation.put(message.topic(), message.text());
         } else if (message.retain()) {
             retainedInStation.remove(message.topic());
         }
@@ -191,7 +194,11 @@ final class ComparisonWalk {
         }
         note("station " + name + " is deleted");
         count(Event.DELETIONS);
-        if (retainedInStation.removeIf(topic -> topic.startsWith(name + "/"))) {
+        List<String> retained = topics.stream()
+                .filter(topic -> topic.startsWith(name + "/"))
+                .flatMap(topic -> Stream.ofNullable(retainedInStation.remove(topic)))
+                .toList();
+        if (deletedRetained.addAll(retained)) {
             count(Event.DELETIONS_WITH_RETAINED);
         }
         if (backlogs.removeIf(backlog -> backlog.station().equals(name))) {
@@ -228,6 +235,11 @@ final class ComparisonWalk {
         for (ComparedDevice device : devices) {
             device.compare();
         }
+    }
+
+    /// Deleting a station clears the retained messages that were published into it, which Mosquitto still has.
+    boolean isDeletedWithStation(Message message) {
+        return message.retain() && deletedRetained.contains(message.text());
     }
 
     /// After a kill: a delivery of QoS 1, and a message that its publisher had to send again.
