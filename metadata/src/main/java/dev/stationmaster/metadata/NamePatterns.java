@@ -7,7 +7,7 @@ import java.util.List;
 public final class NamePatterns {
     private NamePatterns() {}
 
-    /// Whether one of the patterns matches the whole name.
+    /// Whether one of the patterns matches the whole name. A [TopicPattern] matches no name.
     public static boolean matchAny(List<String> patterns, String name) {
         for (String pattern : patterns) {
             if (matches(pattern, name)) {
@@ -20,7 +20,7 @@ public final class NamePatterns {
     private static boolean matches(String pattern, String name) {
         int star = pattern.indexOf('*');
         if (star < 0 || !name.regionMatches(0, pattern, 0, star)) {
-            return pattern.equals(name);
+            return pattern.equals(name) && !TopicPattern.isTopic(pattern);
         }
         int at = star;
         for (int next; (next = pattern.indexOf('*', star + 1)) >= 0; star = next) {

@@ -2,9 +2,8 @@ package dev.stationmaster.metadata;
 
 import java.util.List;
 
-/// Station patterns of a user that has a role: `*` is any run of characters. What no allow pattern matches is
-/// forbidden;
-/// deny wins over allow. Immutable.
+/// The patterns of a user that has a role: [NamePatterns] and [TopicPattern]s. What no allow pattern matches is
+/// forbidden; deny wins over allow. Immutable.
 public record Permissions(
         List<String> allowRead, List<String> allowWrite, List<String> denyRead, List<String> denyWrite) {
     public Permissions {

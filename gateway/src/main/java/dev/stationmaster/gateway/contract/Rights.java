@@ -1,6 +1,9 @@
 package dev.stationmaster.gateway.contract;
 
+import dev.stationmaster.metadata.TopicRules;
 import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// `GET /api/console/me`: who is calling, and what he may do.
@@ -9,8 +12,45 @@ import org.jspecify.annotations.Nullable;
 public record Rights(String user, UserKind kind, @Nullable Role role) {
     public static final Rights ROOT = new Rights("root", UserKind.ROOT, null);
 
+    private static final Pattern STATION_NAME = Pattern.compile("[a-z0-9_.-]+");
+
+    /// For the station as a whole: false if one of its topics is denied, or only topics are allowed.
     public boolean mayRead(String station) {
-        return role == null || role.mayRead(station);
+        return role == null || role.mayRead(user, station);
+    }
+
+    /// @param station where the topic is stored: `mqtt`, or the station of its first level
+    /// @param topic the whole topic, with its first level
+    public boolean mayReadTopic(String station, String topic) {
+        return readableTopics().test(station, topic);
+    }
+
+    /// As [#mayReadTopic], for many topics: the patterns are parsed once.
+    public BiPredicate<String, String> readableTopics() {
+        return role == null ? (_, _) -> true : topics(role.allowRead(), role.denyRead());
+    }
+
+    /// Whether [#mayReadTopic] can be true for a topic of the station.
+    public boolean mayReadSomeTopics(String station) {
+        return role == null
+                || (isStationName(station)
+                        && TopicRules.of(role.allowRead(), role.denyRead(), user, "")
+                                .allowsSomeIn(station));
+    }
+
+    /// The parameters are those of [#mayReadTopic].
+    public boolean mayWriteTopic(String station, String topic) {
+        return role == null || topics(role.allowWrite(), role.denyWrite()).test(station, topic);
+    }
+
+    private BiPredicate<String, String> topics(List<String> allow, List<String> deny) {
+        TopicRules rules = TopicRules.of(allow, deny, user, "");
+        return (station, topic) -> isStationName(station) && rules.allows(station, topic);
+    }
+
+    /// Another spelling of a station's name would get round a deny pattern.
+    private static boolean isStationName(String name) {
+        return STATION_NAME.matcher(name).matches();
     }
 
     /// The stations of the list that the user may read.
@@ -29,7 +69,7 @@ public record Rights(String user, UserKind kind, @Nullable Role role) {
     }
 
     public boolean mayWrite(String name) {
-        return role == null || role.mayWrite(name);
+        return role == null || role.mayWrite(user, name);
     }
 
     public boolean readsAll() {
