@@ -118,9 +118,21 @@ export async function readRights() {
   role = user() === 'root' ? null : (await get('me')).role;
 }
 
-const matches = (patterns, name) => patterns.some(pattern => new RegExp(`^${pattern.replaceAll('.', '\\.').replace(/\*+/g, '.*')}$`, 'i').test(name.replace(/^stream:/, '')));
+/** @param {string} pattern */
+const isTopic = pattern => /[/+#%]|^topic:/.test(pattern);
+/**
+ * A denied topic closes the stations that can hold it.
+ * @param {string} pattern
+ * @param {string} station
+ */
+const closes = (pattern, station) => {
+  const first = pattern.replace(/^topic:/, '').split('/')[0].replace('%u', () => user()).toLowerCase();
+  return isTopic(pattern) && (station === 'mqtt' || first === station || /[+#]|%c/.test(first));
+};
+const matches = (patterns, name) => patterns.some(pattern => !isTopic(pattern) && new RegExp(`^${pattern.replaceAll('.', '\\.').replace(/\*+/g, '.*')}$`, 'i').test(name.replace(/^stream:/, '')));
 export const manages = () => role === null;
-export const mayWrite = station => manages() || (matches(role.allowWrite, station) && !matches(role.denyWrite, station));
+export const mayWrite = station => manages() || (matches(role.allowWrite, station) && !matches(role.denyWrite, station)
+  && !role.denyWrite.some(pattern => closes(pattern, station)));
 export const writesSome = () => manages() || (role.allowWrite.length > 0 && !role.denyWrite.includes('*'));
 
 export const live = async () => result(await send('GET', '/live.json'));

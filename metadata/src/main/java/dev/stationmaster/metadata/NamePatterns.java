@@ -10,11 +10,18 @@ public final class NamePatterns {
     /// Whether one of the patterns matches the whole name. A [TopicPattern] matches no name.
     public static boolean matchAny(List<String> patterns, String name) {
         for (String pattern : patterns) {
-            if (matches(pattern, name)) {
+            if (!pattern.equals(Permissions.LEGACY_DENY_ALL) && matches(pattern, name)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /// The patterns of a role's list that match names.
+    public static List<String> of(List<String> patterns) {
+        return patterns.stream()
+                .filter(pattern -> !TopicPattern.isTopic(pattern) && !pattern.equals(Permissions.LEGACY_DENY_ALL))
+                .toList();
     }
 
     private static boolean matches(String pattern, String name) {

@@ -1,6 +1,7 @@
 package dev.stationmaster.metadata;
 
 import java.util.List;
+import java.util.Optional;
 
 /// One right of a role, read or write, as it applies to the topics of one user and client ID. Immutable.
 ///
@@ -43,16 +44,24 @@ public final class TopicRules {
                         .toList());
     }
 
-    /// Whether a deny pattern names a topic that the station can hold, which closes it to requests that name no topic.
+    /// A deny pattern for a topic that the station can hold. It closes the station to requests that name no topic.
     ///
     /// @param user `""` for any user
-    public static boolean closes(List<String> deny, String user, String station) {
+    public static Optional<String> closingPattern(List<String> deny, String user, String station) {
         for (String pattern : deny) {
             if (TopicPattern.isTopic(pattern) && isIn(station, TopicPattern.deny(pattern, user, ""))) {
-                return true;
+                return Optional.of(pattern);
             }
         }
-        return false;
+        return Optional.empty();
+    }
+
+    /// What to append to the refusal of a station that a deny pattern closes; `""` if none does.
+    public static String explainClosed(List<String> deny, String user, String station) {
+        return closingPattern(deny, user, station)
+                .map(pattern ->
+                        ": the role denies " + pattern + ", and this needs the right on all topics of " + station)
+                .orElse("");
     }
 
     private static boolean isIn(String station, TopicPattern pattern) {

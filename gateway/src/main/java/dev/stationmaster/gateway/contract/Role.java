@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.contract;
 
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.metadata.NamePatterns;
+import dev.stationmaster.metadata.Permissions;
 import dev.stationmaster.metadata.TopicPattern;
 import dev.stationmaster.metadata.TopicRules;
 import java.util.List;
@@ -28,6 +29,7 @@ public record Role(List<String> allowRead, List<String> allowWrite, List<String>
         return patterns == null
                 ? List.of()
                 : patterns.stream()
+                        .filter(pattern -> !pattern.equals(Permissions.LEGACY_DENY_ALL))
                         .map(TopicPattern::normalize)
                         .distinct()
                         .sorted()
@@ -73,6 +75,6 @@ public record Role(List<String> allowRead, List<String> allowWrite, List<String>
                 && asked.chars().allMatch(letter -> letter > ' ' && letter <= '~')
                 && NamePatterns.matchAny(allowing, name)
                 && !NamePatterns.matchAny(denying, name)
-                && !TopicRules.closes(denying, user, name);
+                && TopicRules.closingPattern(denying, user, name).isEmpty();
     }
 }

@@ -3,9 +3,12 @@ package dev.stationmaster.gateway.permission;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.endpoint.RequestField;
 import dev.stationmaster.gateway.http.Request;
+import dev.stationmaster.metadata.TopicRules;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
@@ -81,11 +84,19 @@ final class AccessRequest {
     }
 
     void requireRead(String station) {
-        require(rights.mayRead(station), "read " + (station.equals(ALL) ? "all stations" : station));
+        require(rights.mayRead(station), "read " + describe(station, Role::denyRead));
     }
 
     void requireWrite(String name) {
-        require(rights.mayWrite(name), "write to " + (name.equals(ALL) ? "all stations" : name));
+        require(rights.mayWrite(name), "write to " + describe(name, Role::denyWrite));
+    }
+
+    private String describe(String name, Function<Role, List<String>> denied) {
+        if (name.equals(ALL)) {
+            return "all stations";
+        }
+        Role role = rights.role();
+        return role == null ? name : name + TopicRules.explainClosed(denied.apply(role), rights.user(), name);
     }
 
     void requireManage() {

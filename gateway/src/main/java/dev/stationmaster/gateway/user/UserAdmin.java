@@ -8,6 +8,7 @@ import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.metadata.PasswordHash;
 import dev.stationmaster.metadata.PasswordRule;
 import dev.stationmaster.metadata.Permissions;
+import dev.stationmaster.metadata.TopicPattern;
 import dev.stationmaster.metadata.User;
 import dev.stationmaster.metadata.UserStore;
 import java.net.InetAddress;
@@ -219,14 +220,22 @@ public final class UserAdmin {
                         "A permission list of " + patterns.size() + " patterns exceeds the limit of " + PATTERNS_MAX);
             }
             for (String pattern : patterns) {
-                if (!isValidPattern(pattern)) {
-                    throw refused(
-                            "Invalid pattern \"" + pattern
-                                    + "\" (expected: 1 to 120 characters from a-z, 0-9, _ . - and *, optionally prefixed with $srv.)");
-                }
+                checkPattern(pattern);
             }
         }
         return new Permissions(role.allowRead(), role.allowWrite(), role.denyRead(), role.denyWrite());
+    }
+
+    private static void checkPattern(String pattern) {
+        if (TopicPattern.isTopic(pattern)) {
+            TopicPattern.problem(pattern).ifPresent(problem -> {
+                throw refused("Invalid topic pattern \"" + pattern + "\": " + problem);
+            });
+        } else if (!isValidPattern(pattern)) {
+            throw refused(
+                    "Invalid pattern \"" + pattern + "\" (expected: 1 to 120 characters from a-z, 0-9, _ . - and *,"
+                            + " optionally prefixed with $srv.; or a topic filter such as devices/%u/#)");
+        }
     }
 
     private static void checkLength(String what, String text, int lengthMax) {

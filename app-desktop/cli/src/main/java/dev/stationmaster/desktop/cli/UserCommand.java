@@ -33,29 +33,31 @@ final class UserCommand extends CommandGroup {
         @Option(
                 names = "--read",
                 split = ",",
-                paramLabel = "STATION",
-                description = "Allow reading these stations. Comma-separated; * matches any characters.")
+                paramLabel = "PATTERN",
+                description =
+                        "Allow reading these stations or topics. Comma-separated; * matches any characters of a name."
+                                + " A topic is an MQTT filter such as devices/%%u/#, with %%u for the user name and %%c for the client ID.")
         private List<String> read = new ArrayList<>();
 
         @Option(
                 names = "--write",
                 split = ",",
-                paramLabel = "STATION",
-                description = "Allow writing to and changing these stations.")
+                paramLabel = "PATTERN",
+                description = "Allow writing to and changing these stations, or writing these topics.")
         private List<String> write = new ArrayList<>();
 
         @Option(
                 names = "--deny-read",
                 split = ",",
-                paramLabel = "STATION",
-                description = "Deny reading these stations. Overrides --read.")
+                paramLabel = "PATTERN",
+                description = "Deny reading these stations or topics. Overrides --read.")
         private List<String> denyRead = new ArrayList<>();
 
         @Option(
                 names = "--deny-write",
                 split = ",",
-                paramLabel = "STATION",
-                description = "Deny writing to these stations. Overrides --write.")
+                paramLabel = "PATTERN",
+                description = "Deny writing to these stations or topics. Overrides --write.")
         private List<String> denyWrite = new ArrayList<>();
 
         @Option(names = "--nothing", description = "Deny access to all stations.")

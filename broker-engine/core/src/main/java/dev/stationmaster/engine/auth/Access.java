@@ -40,6 +40,12 @@ public final class Access {
         return role(from).map(role -> role.has(Right.READ, name)).orElse(true);
     }
 
+    /// The error for a station that the user may not read or write as a whole.
+    public String refusal(ClientIdentity from, Right right, String station) {
+        return "user " + from.user() + " may not " + (right == Right.READ ? "read" : "write to") + " station " + station
+                + role(from).map(role -> role.explainClosed(right, station)).orElse("");
+    }
+
     /// Empty for who may do everything.
     public Optional<RolePermissions> role(ClientIdentity from) {
         if (from.internal() || from.user().isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.auth;
 
 import dev.stationmaster.engine.meta.PartitionNames;
+import dev.stationmaster.metadata.NamePatterns;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +64,7 @@ final class RoleNames {
     static boolean mayOverlap(List<String> patterns, String name) {
         String fixed = beginning(name);
         return fixed.length() < name.length()
-                && patterns.stream()
+                && NamePatterns.of(patterns).stream()
                         .anyMatch(pattern -> pattern.startsWith(fixed)
                                 || (pattern.contains("*") && fixed.startsWith(beginning(pattern))));
     }

@@ -8,6 +8,7 @@ import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.meta.UserRef;
 import dev.stationmaster.engine.subject.SubjectPattern;
 import dev.stationmaster.metadata.NamePatterns;
+import dev.stationmaster.metadata.TopicRules;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,9 +61,33 @@ public final class RolePermissions implements Permissions {
         this.directory = directory;
     }
 
+    public UserRef user() {
+        return user;
+    }
+
+    /// For a station as a whole: one denied topic takes the right away, and allowed topics do not give it.
+    ///
     /// @param name of a station, a stream or a schema, in any spelling that the broker takes
     public boolean has(Right right, String name) {
-        return !name.startsWith(StationsReply.INTERNAL_STREAM) && allows(right, RoleNames.ofStream(name));
+        String inRoles = RoleNames.ofStream(name);
+        return !name.startsWith(StationsReply.INTERNAL_STREAM)
+                && allows(right, inRoles)
+                && !deniesTopicOf(right, inRoles);
+    }
+
+    /// @param clientId `""` if the protocol has none
+    public TopicRules topics(Right right, String clientId) {
+        return TopicRules.of(right.allowed(user), right.denied(user), user.name(), clientId);
+    }
+
+    /// What to append to the refusal of a station; `""` unless one of its topics is denied.
+    public String explainClosed(Right right, String station) {
+        return TopicRules.explainClosed(right.denied(user), user.name(), station);
+    }
+
+    private boolean deniesTopicOf(Right right, String station) {
+        return TopicRules.closingPattern(right.denied(user), user.name(), station)
+                .isPresent();
     }
 
     /// Whether the role may have a right on some name that begins with the prefix. Errs towards yes.
@@ -75,7 +100,7 @@ public final class RolePermissions implements Permissions {
     /// Whether the role may have a right on some name that does not begin with the prefix. Errs towards yes.
     public boolean hasAnyOutside(String prefix) {
         return Stream.of(Right.values())
-                .flatMap(right -> right.allowed(user).stream())
+                .flatMap(right -> NamePatterns.of(right.allowed(user)).stream())
                 .anyMatch(pattern -> !pattern.startsWith(prefix));
     }
 
@@ -180,6 +205,10 @@ public final class RolePermissions implements Permissions {
         }
         // What looks like a partition may be a plain subject all the same.
         if (subject.indexOf('$') > 0 && NamePatterns.matchAny(right.denied(user), PartitionNames.external(subject))) {
+            return null;
+        }
+        // A partition's subjects hold topics, also those of a station that is created later.
+        if (subject.indexOf('$') > 0 && deniesTopicOf(right, RoleNames.ofStream(subject))) {
             return null;
         }
         String name = RoleNames.ofSubject(subject);

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.stationclient;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.jsapi.AckSubject;
+import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.StationRef;
@@ -479,9 +480,13 @@ public final class Member {
                     .put("id", position.sequence())
                     .put("cg_name", group.name())
                     .toString();
+            // Such an ack needs the right on the whole station, which a reader of some topics lacks.
+            ClientIdentity from = client.topics().readsByTopic()
+                    ? ClientIdentity.ofNode(client.backend().node())
+                    : client.identity();
             client.backend()
                     .router()
-                    .publish(Message.of("$memphis_pm_acks", ack.getBytes(StandardCharsets.UTF_8)), client.identity());
+                    .publish(Message.of("$memphis_pm_acks", ack.getBytes(StandardCharsets.UTF_8)), from);
         }
         return false;
     }

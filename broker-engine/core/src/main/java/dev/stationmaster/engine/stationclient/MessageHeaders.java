@@ -15,6 +15,9 @@ public final class MessageHeaders {
     /// The limit for all headers of a message as they are stored.
     public static final int BYTES_MAX = 64 * 1024;
 
+    /// Holds the topic in a queue's copy of a message. AMQP consumers get it as the routing key.
+    public static final String COPIED_TOPIC = "mqtt-topic";
+
     static final String PRODUCER = "$memphis_producedBy";
     static final String CONNECTION = "$memphis_connectionId";
     static final String KEY = "sm-key";

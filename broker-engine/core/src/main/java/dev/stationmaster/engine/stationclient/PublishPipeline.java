@@ -1,10 +1,12 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.auth.Right;
 import dev.stationmaster.engine.contract.Murmur3;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.ingest.SchemaCheck;
 import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.message.TopicKeys;
 import dev.stationmaster.engine.meta.StationRef;
@@ -34,6 +36,7 @@ final class PublishPipeline {
     private final StationServices services;
     private final StationBackend backend;
     private final ClientIdentity identity;
+    private final TopicRights topics;
     private final String producer;
     private final Executor executor;
     private final ArrayDeque<InFlight> inFlight = new ArrayDeque<>(1);
@@ -84,11 +87,13 @@ final class PublishPipeline {
             StationServices services,
             StationBackend backend,
             ClientIdentity identity,
+            TopicRights topics,
             String producer,
             Executor executor) {
         this.services = services;
         this.backend = backend;
         this.identity = identity;
+        this.topics = topics;
         this.producer = producer;
         this.executor = executor;
     }
@@ -133,17 +138,39 @@ final class PublishPipeline {
     }
 
     private void start(InFlight publish, Publication publication, @Nullable TopicRouter router) {
-        if (!backend.access().mayWrite(identity, publication.station())) {
-            String reason = "user " + identity.user() + " may not write to station " + publication.station();
-            complete(publish, new PublishResult.Refused(Kind.NOT_ALLOWED, reason));
+        String refusal = refusalOf(publication);
+        if (!refusal.isEmpty()) {
+            complete(publish, new PublishResult.Refused(Kind.NOT_ALLOWED, refusal));
             return;
         }
         String topic = publication.isTopicKey() && publication.key().isPresent()
                 ? new TopicAddress(publication.station(), publication.key()).topic()
                 : "";
         if (trySend(publish, publication, topic) && router != null) {
-            sendCopies(publish, router.copiesOf(publication), topic);
+            sendCopies(publish, router.copiesOf(publication, topics), topic);
         }
+    }
+
+    /// `""` if the user may publish it.
+    private String refusalOf(Publication publication) {
+        String station = publication.station();
+        if (!publication.isTopicKey()) {
+            return backend.access().mayWrite(identity, station)
+                    ? ""
+                    : backend.access().refusal(identity, Right.WRITE, station);
+        }
+        String topic = new TopicAddress(station, publication.key()).topic();
+        if (!topics.mayWrite(station, topic)) {
+            return topics.writeRefusal(station, topic);
+        }
+        for (Header header : publication.headers()) {
+            // As a routing key, its dots separate levels.
+            if (header.name().equals(MessageHeaders.COPIED_TOPIC)
+                    && !topics.mayWrite(station, header.value().replace('.', '/'))) {
+                return topics.writeRefusal(station, header.value()) + ", which header " + header.name() + " names";
+            }
+        }
+        return "";
     }
 
     private void sendCopies(InFlight original, List<Publication> copies, String idScope) {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.auth.Right;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.contract.ConsumerResult;
@@ -31,12 +32,22 @@ public final class StationAdministration {
     private final StationBackend backend;
     private final StationOperations operations;
     private final ClientIdentity identity;
+    private final TopicRights topics;
+    private final boolean readsByTopic;
     private final Executor executor;
 
-    StationAdministration(StationBackend backend, ClientIdentity identity, Executor executor) {
+    /// @param readsByTopic whether the right to read some of a station's topics suffices for its groups
+    StationAdministration(
+            StationBackend backend,
+            ClientIdentity identity,
+            TopicRights topics,
+            boolean readsByTopic,
+            Executor executor) {
         this.backend = backend;
         this.operations = backend.operations();
         this.identity = identity;
+        this.topics = topics;
+        this.readsByTopic = readsByTopic;
         this.executor = executor;
     }
 
@@ -61,11 +72,11 @@ public final class StationAdministration {
         });
     }
 
-    /// Creates [TopicAddress#DEFAULT_STATION] unless it exists. Either right on it suffices.
+    /// Creates [TopicAddress#DEFAULT_STATION] unless it exists. Either right on one of its topics suffices.
     public CompletableFuture<Boolean> declareTopicStation() {
         String name = TopicAddress.DEFAULT_STATION;
         return call(() -> {
-            if (!backend.access().mayRead(identity, name)) {
+            if (!topics.mayReadSomeIn(name) && !topics.mayWriteSomeIn(name)) {
                 requireWrite(name);
             }
             return backend.station(name) == null && create(name, StationSpec.TOPICS, identity);
@@ -194,8 +205,8 @@ public final class StationAdministration {
     }
 
     StationRef readable(String name) {
-        if (!backend.access().mayRead(identity, name)) {
-            throw new StationException(Kind.NOT_ALLOWED, "user " + identity.user() + " may not read station " + name);
+        if (!(readsByTopic ? topics.mayReadSomeIn(name) : backend.access().mayRead(identity, name))) {
+            throw new StationException(Kind.NOT_ALLOWED, backend.access().refusal(identity, Right.READ, name));
         }
         return existing(name);
     }
@@ -210,8 +221,7 @@ public final class StationAdministration {
 
     private void requireWrite(String name) {
         if (!backend.access().mayWrite(identity, name)) {
-            throw new StationException(
-                    Kind.NOT_ALLOWED, "user " + identity.user() + " may not write to station " + name);
+            throw new StationException(Kind.NOT_ALLOWED, backend.access().refusal(identity, Right.WRITE, name));
         }
     }
 

@@ -38,6 +38,7 @@ public final class StationClient {
     private final String name;
     private final ScheduledExecutorService scheduler;
     private final Executor executor;
+    private final TopicRights topics;
     private final PublishPipeline publishes;
     private final DeliveryPump pump;
     private final StationAdministration admin;
@@ -47,11 +48,13 @@ public final class StationClient {
     private int joinCount;
     private boolean isClosed;
 
+    /// @param clientId present if the caller reads by topic
     StationClient(
             StationServices services,
             StationBackend backend,
             ClientIdentity identity,
             String name,
+            Optional<String> clientId,
             ScheduledExecutorService scheduler) {
         this.services = services;
         this.backend = backend;
@@ -60,9 +63,10 @@ public final class StationClient {
         this.name = UNUSUAL.matcher(shortened.toLowerCase(Locale.ROOT)).replaceAll("-");
         this.scheduler = scheduler;
         this.executor = StationServices.lenient(scheduler);
-        this.publishes = new PublishPipeline(services, backend, identity, this.name, executor);
+        this.topics = new TopicRights(backend.access(), identity, clientId.orElse(""));
+        this.publishes = new PublishPipeline(services, backend, identity, topics, this.name, executor);
         this.pump = new DeliveryPump(executor);
-        this.admin = new StationAdministration(backend, identity, executor);
+        this.admin = new StationAdministration(backend, identity, topics, clientId.isPresent(), executor);
     }
 
     public ClientIdentity identity() {
@@ -82,6 +86,12 @@ public final class StationClient {
         return new QueueAdministration(backend);
     }
 
+    public TopicRights topics() {
+        return topics;
+    }
+
+    /// For a station as a whole.
+    ///
     /// @param name of a station, or of anything else that roles name, such as an exchange
     public boolean mayRead(String name) {
         return backend.access().mayRead(identity, name);
@@ -124,10 +134,10 @@ public final class StationClient {
                 .map(Station::of);
     }
 
-    /// The stations that the user may read and that take topics, by name.
+    /// The stations in which the user may read topics, by name.
     public List<Station> readableStations() {
         return backend.directory().stations().stream()
-                .filter(station -> mayRead(station.name()) && services.takesTopics(station))
+                .filter(station -> topics.mayReadSomeIn(station.name()) && services.takesTopics(station))
                 .map(Station::of)
                 .toList();
     }

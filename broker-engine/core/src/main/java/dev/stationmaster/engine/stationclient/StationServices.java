@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -123,16 +124,33 @@ public final class StationServices implements AutoCloseable {
     /// @param name shown as producer and member, in lower case and without unusual characters
     /// @param executor a single thread, which makes all calls and runs all callbacks
     public StationClient open(ClientIdentity identity, String name, ScheduledExecutorService executor) {
-        return new StationClient(this, backend, identity, name, executor);
+        return new StationClient(this, backend, identity, name, Optional.empty(), executor);
+    }
+
+    /// As [#open] for a protocol that reads by topic. Its client may use the groups and listeners of a station in which
+    /// the user may read only some topics, so the caller must check each message with [StationClient#topics].
+    ///
+    /// @param clientId for `%c` in the user's role
+    public StationClient openForTopics(
+            ClientIdentity identity, String name, String clientId, ScheduledExecutorService executor) {
+        return new StationClient(this, backend, identity, name, Optional.of(clientId), executor);
     }
 
     /// A client without a connection, on [#scheduler].
     ///
     /// @param user whose rights it has; `""` for all rights
     public StationClient openDetached(String user, String protocol, String name) {
+        return open(detachedIdentity(user, protocol), name, thread);
+    }
+
+    /// As [#openForTopics], without a connection.
+    public StationClient openDetachedForTopics(String user, String protocol, String name, String clientId) {
+        return openForTopics(detachedIdentity(user, protocol), name, clientId, thread);
+    }
+
+    private ClientIdentity detachedIdentity(String user, String protocol) {
         String connection = UUID.randomUUID() + "::" + user;
-        return open(
-                new ClientIdentity(0, backend.node(), user, connection, protocol, true, user.isEmpty()), name, thread);
+        return new ClientIdentity(0, backend.node(), user, connection, protocol, true, user.isEmpty());
     }
 
     /// @param name lower case letters and `_`

@@ -1,11 +1,12 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.metadata.TopicRules;
 import java.util.Optional;
 
 /// Where a topic's messages are stored: `sensors/room1/temp` is the key `room1/temp` of station `sensors`, if that
 /// exists; otherwise the whole topic is a key of station [#DEFAULT_STATION].
 public record TopicAddress(String station, Optional<String> key) {
-    public static final String DEFAULT_STATION = "mqtt";
+    public static final String DEFAULT_STATION = TopicRules.DEFAULT_STATION;
 
     public String topic() {
         return key.map(levels -> station.equals(DEFAULT_STATION) ? levels : station + "/" + levels)

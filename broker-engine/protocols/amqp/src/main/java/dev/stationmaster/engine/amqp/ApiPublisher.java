@@ -138,12 +138,13 @@ final class ApiPublisher {
 
     /// Stores and counts nothing. Read permission is enough.
     Routed route(Rights rights, VirtualHost host, Envelope envelope) {
-        return route(rights::requireEither, host, envelope, Optional.empty());
+        return route(rights::requireEither, rights::requireRoute, host, envelope, Optional.empty());
     }
 
     /// Counts the message, and must be followed by [#store].
     Routed routeToSend(Rights rights, VirtualHost host, Envelope envelope) {
-        Routed routed = route(rights::requireWrite, host, envelope, Optional.of(services.counters()));
+        Routed routed =
+                route(rights::requireWrite, rights::requirePublish, host, envelope, Optional.of(services.counters()));
         if (routed.queues().isEmpty() && routed.topic().isEmpty()) {
             services.counters().onUnroutable(routed.exchange(), envelope.routingKey(), true);
         }
@@ -151,9 +152,11 @@ final class ApiPublisher {
     }
 
     /// @param require checks a right, given a kind and a name
+    /// @param requireExchange checks a right, given an exchange and routing keys
     /// @param counters empty if the message is not sent
     private Routed route(
             BiConsumer<String, String> require,
+            BiConsumer<String, List<String>> requireExchange,
             VirtualHost host,
             Envelope envelope,
             Optional<ExchangeCounters> counters) {
@@ -168,7 +171,7 @@ final class ApiPublisher {
             counters.ifPresent(present -> present.onDefaultExchange(name, queues));
             return new Routed(name, edges, queues, Optional.empty());
         }
-        require.accept(Rights.EXCHANGE, name);
+        requireExchange.accept(name, keys);
         Exchange exchange =
                 services.topology().exchange(name).orElseThrow(() -> AmqpException.notFound("exchange", name));
         if (exchange.isInternal() && counters.isPresent()) {
@@ -177,13 +180,8 @@ final class ApiPublisher {
         Optional<TopicAddress> topic = name.equals(Exchange.TOPICS)
                 ? MessageMapping.topicOf(envelope.routingKey()).map(services.node()::locate)
                 : Optional.empty();
-        topic.ifPresent(address -> require.accept(Rights.STATION, address.station()));
-        Collection<Queue> queues = router.route(
-                exchange,
-                keys,
-                envelope.properties().headers(),
-                topic.map(TopicAddress::station).orElse(""),
-                new Trace(edges, counters));
+        Collection<Queue> queues =
+                router.route(exchange, keys, envelope.properties().headers(), topic, new Trace(edges, counters));
         return new Routed(name, edges, queues, topic);
     }
 

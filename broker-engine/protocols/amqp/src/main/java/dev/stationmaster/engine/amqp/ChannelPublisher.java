@@ -58,11 +58,12 @@ final class ChannelPublisher {
         if (sent.exchange().isEmpty()) {
             publishToQueues(content);
         } else {
-            Exchange exchange = exchange(scope.host().qualify(sent.exchange()));
+            String name = scope.host().qualify(sent.exchange());
+            rights.requirePublish(name, routingKeys(sent));
+            Exchange exchange = exchange(name);
             Optional<TopicAddress> topic = exchange.name().equals(Exchange.TOPICS)
                     ? MessageMapping.topicOf(sent.routingKey()).map(scope.client()::locate)
                     : Optional.empty();
-            topic.ifPresent(address -> rights.requireWrite(Rights.STATION, address.station()));
             if (topic.isPresent()
                     && scope.client().station(topic.get().station()).isEmpty()) {
                 return scope.client()
@@ -76,7 +77,6 @@ final class ChannelPublisher {
     }
 
     private Exchange exchange(String name) {
-        rights.requireWrite(Rights.EXCHANGE, name);
         Exchange exchange =
                 scope.services().topology().exchange(name).orElseThrow(() -> AmqpException.notFound("exchange", name));
         if (exchange.isInternal()) {
@@ -134,10 +134,7 @@ final class ChannelPublisher {
     private void publishToExchange(Content content, Exchange exchange, Optional<TopicAddress> topic) {
         Envelope envelope = prepare(content.envelope());
         Collection<Queue> queues = router.route(
-                exchange,
-                routingKeys(content.envelope()),
-                envelope.properties().headers(),
-                topic.map(TopicAddress::station).orElse(""));
+                exchange, routingKeys(content.envelope()), envelope.properties().headers(), topic);
         runOrHold(content, queues, () -> {
             // A topic's station stores the message, so it is never dropped.
             if (queues.isEmpty()

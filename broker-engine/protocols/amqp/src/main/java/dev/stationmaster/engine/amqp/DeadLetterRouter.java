@@ -130,7 +130,7 @@ final class DeadLetterRouter implements EvictedMessages.Handler {
                 .exchange(host.qualify(envelope.exchange()))
                 .filter(exchange -> rights.mayWrite(Rights.EXCHANGE, exchange.name()))
                 .map(exchange ->
-                        router.route(exchange, keys, envelope.properties().headers(), ""))
+                        router.route(exchange, keys, envelope.properties().headers(), Optional.empty()))
                 .orElse(List.of());
     }
 }

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.amqp.MessageProperties.Property;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
+import dev.stationmaster.engine.stationclient.MessageHeaders;
 import dev.stationmaster.engine.stationclient.StationMessage;
 import dev.stationmaster.engine.stationclient.TimingProperties;
 import dev.stationmaster.engine.stationclient.TopicAddress;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Converts between AMQP's properties and the plain headers that the other protocols see.
 final class MessageMapping {
     /// Holds the topic in a queue's copy of a message that another protocol published.
-    static final String TOPIC_HEADER = "mqtt-topic";
+    static final String TOPIC_HEADER = MessageHeaders.COPIED_TOPIC;
 
     private static final List<Mapped> MAPPED = List.of(
             new Mapped(Property.CONTENT_TYPE, "content-type"),

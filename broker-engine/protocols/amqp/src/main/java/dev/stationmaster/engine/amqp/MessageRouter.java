@@ -8,6 +8,7 @@ import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.TopicAddress;
+import dev.stationmaster.engine.stationclient.TopicRights;
 import dev.stationmaster.engine.stationclient.TopicRouter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the queues that get a message. Thread-safe; does not block.
 final class MessageRouter implements TopicRouter {
@@ -99,10 +101,11 @@ final class MessageRouter implements TopicRouter {
     /// At most one queue for each station. An exchange none of whose bindings match passes the message to its
     /// alternate exchange. No exchange is visited twice.
     ///
-    /// @param topicStation where the message is stored as a topic's, or `""`. The exchange's own bindings
-    ///     then apply only if their users may read that station, which gets no second copy.
-    Collection<Queue> route(Exchange exchange, List<String> routingKeys, FieldTable headers, String topicStation) {
-        return route(exchange, routingKeys, headers, topicStation, counters);
+    /// @param topic where the message is stored as a topic's. The exchange's own bindings then apply only if their
+    ///     users may read that topic, and its station gets no second copy.
+    Collection<Queue> route(
+            Exchange exchange, List<String> routingKeys, FieldTable headers, Optional<TopicAddress> topic) {
+        return route(exchange, routingKeys, headers, topic, counters);
     }
 
     /// Reports the way to a listener instead of counting it.
@@ -110,14 +113,14 @@ final class MessageRouter implements TopicRouter {
             Exchange exchange,
             List<String> routingKeys,
             FieldTable headers,
-            String topicStation,
+            Optional<TopicAddress> topic,
             RouteListener listener) {
         Route route = new Route(exchange.name(), routingKeys, headers, listener);
-        route.visit(exchange, topicStation);
+        route.visit(exchange, topic.orElse(null));
         for (Exchange next = route.pending.poll(); next != null; next = route.pending.poll()) {
-            route.visit(next, "");
+            route.visit(next, null);
         }
-        route.found.remove(topicStation);
+        topic.ifPresent(address -> route.found.remove(address.station()));
         return route.found.values();
     }
 
@@ -139,13 +142,12 @@ final class MessageRouter implements TopicRouter {
             this.headers = headers;
         }
 
-        void visit(Exchange exchange, String topicStation) {
+        void visit(Exchange exchange, @Nullable TopicAddress topic) {
             listener.onExchange(exchange);
             hasMatch = false;
             BindingIndex bindings = topology.bindingsFrom(exchange.name()).orElse(null);
             for (int i = 0; bindings != null && i < routingKeys.size(); i++) {
-                bindings.forEachMatch(
-                        exchange.type(), routingKeys.get(i), headers, binding -> follow(binding, topicStation));
+                bindings.forEachMatch(exchange.type(), routingKeys.get(i), headers, binding -> follow(binding, topic));
             }
             if (!hasMatch) {
                 exchange.alternate().ifPresent(alternate -> {
@@ -155,8 +157,8 @@ final class MessageRouter implements TopicRouter {
             }
         }
 
-        private void follow(Binding binding, String topicStation) {
-            if (!topicStation.isEmpty() && !rightsOf(binding.user()).mayRead(topicStation)) {
+        private void follow(Binding binding, @Nullable TopicAddress topic) {
+            if (topic != null && !rightsOf(binding.user()).topics().mayRead(topic.station(), topic.topic())) {
                 return;
             }
             hasMatch = true;
@@ -187,11 +189,12 @@ final class MessageRouter implements TopicRouter {
     }
 
     @Override
-    public List<Publication> copiesOf(Publication original) {
+    public List<Publication> copiesOf(Publication original, TopicRights publisher) {
         if (topology.bindingsFrom(Exchange.TOPICS).isEmpty()) {
             return List.of();
         }
-        String topic = new TopicAddress(original.station(), original.key()).topic();
+        TopicAddress address = new TopicAddress(original.station(), original.key());
+        String topic = unambiguous(address.topic(), publisher);
         List<Header> headers = new ArrayList<>();
         Map<String, FieldValue> fields = new HashMap<>();
         for (Header header : original.headers()) {
@@ -206,10 +209,20 @@ final class MessageRouter implements TopicRouter {
                         topology.exchange(Exchange.TOPICS).orElseThrow(),
                         routingKeys,
                         new FieldTable(fields),
-                        original.station())
+                        Optional.of(address))
                 .stream()
                 .map(queue -> copyFor(queue, original, headers))
                 .toList();
+    }
+
+    /// In a routing key, a topic's dots separate levels. They are escaped if that would spell a topic that the
+    /// publisher may not write.
+    private String unambiguous(String topic, TopicRights publisher) {
+        if (topic.indexOf('.') < 0 || !publisher.writesByTopic()) {
+            return topic;
+        }
+        String spelled = topic.replace('.', '/');
+        return publisher.mayWrite(node.locate(spelled).station(), spelled) ? topic : topic.replace(".", "%2E");
     }
 
     /// A queue with a policy expires the message itself, so that it can dead-letter it.

@@ -1,6 +1,9 @@
 package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.stationclient.StationClient;
+import dev.stationmaster.engine.stationclient.TopicAddress;
+import java.util.List;
+import java.util.Optional;
 
 /// Checks a user's rights on the name of a station or the qualified name of an exchange. Thread-safe.
 record Rights(StationClient client) {
@@ -11,8 +14,16 @@ record Rights(StationClient client) {
         return client.mayRead(nameInRoles(kind, name));
     }
 
+    /// A user who writes by topic reaches `amq.topic` only with [#requirePublish]. Bindings, alternate exchanges and
+    /// dead-lettering would lead there with any routing key.
     boolean mayWrite(String kind, String name) {
-        return client.mayWrite(nameInRoles(kind, name));
+        return client.mayWrite(nameInRoles(kind, name)) && !isLimitedByTopic(kind, name);
+    }
+
+    private boolean isLimitedByTopic(String kind, String name) {
+        return kind.equals(EXCHANGE)
+                && name.equals(Exchange.TOPICS)
+                && client.topics().writesByTopic();
     }
 
     private static String nameInRoles(String kind, String name) {
@@ -40,11 +51,44 @@ record Rights(StationClient client) {
     }
 
     void requireWrite(String kind, String name) {
-        require(mayWrite(kind, name), "write to", kind, name);
+        require(mayWrite(kind, name), isLimitedByTopic(kind, name) ? "write all topics of" : "write to", kind, name);
+    }
+
+    /// @param routingKeys the message's own, then those of `CC` and `BCC`
+    void requirePublish(String exchange, List<String> routingKeys) {
+        require(client.mayWrite(nameInRoles(EXCHANGE, exchange)), "write to", EXCHANGE, exchange);
+        if (!exchange.equals(Exchange.TOPICS)) {
+            return;
+        }
+        if (!client.topics().writesByTopic()) {
+            topicOf(routingKeys.getFirst()).ifPresent(topic -> requireWrite(STATION, topic.station()));
+            return;
+        }
+        for (String key : routingKeys) {
+            require(topicOf(key).filter(this::mayWrite).isPresent(), "write to", "topic", key.replace('.', '/'));
+        }
+    }
+
+    /// As [#requirePublish] for a route that is only shown. Either right suffices.
+    void requireRoute(String exchange, List<String> routingKeys) {
+        requireEither(EXCHANGE, exchange);
+        if (exchange.equals(Exchange.TOPICS)) {
+            topicOf(routingKeys.getFirst())
+                    .filter(topic -> !mayWrite(topic) && !client.topics().mayRead(topic.station(), topic.topic()))
+                    .ifPresent(topic -> requireEither(STATION, topic.station()));
+        }
+    }
+
+    private Optional<TopicAddress> topicOf(String routingKey) {
+        return MessageMapping.topicOf(routingKey).map(client::locate);
+    }
+
+    private boolean mayWrite(TopicAddress topic) {
+        return client.topics().mayWrite(topic.station(), topic.topic());
     }
 
     void requireEither(String kind, String name) {
-        require(mayWrite(kind, name) || mayRead(kind, name), "use", kind, name);
+        require(client.mayWrite(nameInRoles(kind, name)) || mayRead(kind, name), "use", kind, name);
     }
 
     private void require(boolean isAllowed, String action, String kind, String name) {

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationMessage;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.TopicAddress;
+import dev.stationmaster.engine.stationclient.TopicRights;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,11 +20,13 @@ import org.slf4j.LoggerFactory;
 final class BacklogSaver {
     private static final Logger LOG = LoggerFactory.getLogger(BacklogSaver.class);
 
+    private final StationServices stations;
     private final SessionRecords sessions;
     private final RecordTable table;
     private final RecordTable subscriptions;
 
     BacklogSaver(StationServices stations, SessionRecords sessions) {
+        this.stations = stations;
         this.sessions = sessions;
         this.table = stations.table(SavedMessage.TABLE);
         this.subscriptions = stations.table(StoredSubscriptions.TABLE);
@@ -46,9 +49,14 @@ final class BacklogSaver {
         long start = Math.max(Math.max(after, log.ackFloor(name)), session.savedThrough(log.stationId(), log.number()));
         Copier copier = new Copier(name, session, start);
         Set<KeyFilter> keys = SourcePlan.defaultKeys(filters.cover());
+        TopicRights rights = stations.openDetachedForTopics(
+                        session.user(), ApplicationMessage.PROTOCOL, name, session.clientId())
+                .topics();
         while (copier.through < last && !copier.isFull) {
             PartitionLog.Page page = log.read(copier.through, keys);
             List<SavedMessage> due = page.messages().stream()
+                    .filter(message ->
+                            rights.mayRead(message.station(), message.address().topic()))
                     .filter(message -> isDue(filters, name, log.stationId(), message))
                     .map(message -> new SavedMessage(log.stationId(), message))
                     .toList();

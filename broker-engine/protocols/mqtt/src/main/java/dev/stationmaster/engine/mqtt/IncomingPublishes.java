@@ -180,7 +180,8 @@ final class IncomingPublishes {
         boolean lacksStation = address.station().equals(TopicAddress.DEFAULT_STATION)
                 && client.station(address.station()).isEmpty();
         boolean mustSave = message.qos() == 2 && !qos2.isGenerationSaved(entry.packetId);
-        if ((!lacksStation && !mustSave && !message.retain()) || !client.mayWrite(address.station())) {
+        if ((!lacksStation && !mustSave && !message.retain())
+                || !client.topics().mayWrite(address.station(), message.topic())) {
             publish(entry, message, address, isResent, false);
             return;
         }

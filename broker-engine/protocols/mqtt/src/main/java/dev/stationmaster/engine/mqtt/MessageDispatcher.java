@@ -229,7 +229,7 @@ final class MessageDispatcher {
     private boolean tryDispatch(long stationId, StationMessage stored, Receipt receipt) {
         ApplicationMessage message =
                 ApplicationMessage.of(stored, scope.writer().isV5());
-        if (!isDeliverable(message.topic())) {
+        if (!isDeliverable(message.topic()) || !mayRead(stored, message)) {
             return false;
         }
         int qos = -1;
@@ -277,6 +277,9 @@ final class MessageDispatcher {
             delivery.ack();
         } else if (!isDeliverable(message.topic())) {
             delivery.giveUp("its key is not a valid MQTT topic");
+        } else if (!mayRead(stored, message)) {
+            // The role was narrowed, and this connection is about to be closed.
+            delivery.retry();
         } else if (!outgoing.trySend(
                 message,
                 subscription.optionsFor(message, subscription.retainAsPublished() && message.retain()),
@@ -284,6 +287,10 @@ final class MessageDispatcher {
                 null)) {
             delivery.giveUp("it exceeds the maximum packet size of MQTT client " + scope.name());
         }
+    }
+
+    private boolean mayRead(StationMessage stored, ApplicationMessage message) {
+        return scope.client().topics().mayRead(stored.station(), message.topic());
     }
 
     /// Other protocols can publish keys that would make an MQTT client disconnect.

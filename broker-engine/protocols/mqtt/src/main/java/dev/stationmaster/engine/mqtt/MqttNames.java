@@ -30,6 +30,10 @@ final class MqttNames {
         return name.length() <= NAME_CHARS_MAX && isPlain(name) ? name : hashed(name, name);
     }
 
+    static boolean isSession(String group) {
+        return group.startsWith(SESSION_PREFIX);
+    }
+
     /// The group of a shared subscription to a whole station.
     static String wholeStationGroup(String shareName) {
         return isPlain(shareName) ? shareName : hashed(shareName, shareName);

@@ -57,7 +57,7 @@ final class MqttSession implements ClientIdRegistry.Holder {
         String name = MqttNames.session(request.clientId());
         this.services = services;
         this.connection = connection;
-        this.client = services.stations().open(identity, name, loop);
+        this.client = services.stations().openForTopics(identity, name, request.clientId(), loop);
         this.scope = new SessionScope(services, connection, client, loop, name);
         this.request = request;
         this.expirySeconds = request.expirySeconds();
@@ -66,11 +66,12 @@ final class MqttSession implements ClientIdRegistry.Holder {
     /// Writes the CONNACK, or fails.
     CompletableFuture<Void> open() {
         Will will = request.will();
-        String station =
-                will == null ? "" : client.locate(will.message().topic()).station();
-        if (will != null && !client.mayWrite(station)) {
+        String topic = will == null ? "" : will.message().topic();
+        String station = client.locate(topic).station();
+        if (will != null && !client.topics().mayWrite(station, topic)) {
             throw new MqttException(
-                    ReasonCode.NOT_AUTHORIZED, "user " + user() + " may not write a will to station " + station);
+                    ReasonCode.NOT_AUTHORIZED,
+                    "will refused: " + client.topics().writeRefusal(station, topic));
         }
         opened = client.onExecutor(services.clients().claim(scope.name(), this, request.isIdAssigned()))
                 .thenCompose(isGranted -> {

@@ -194,8 +194,8 @@ final class RetainedReplay {
         // The topic may have moved to another station since.
         String station = client.locate(message.topic()).station();
         boolean isSkipped = !pass.subscription.filter().matches(message.topic())
-                || !client.mayRead(station)
-                || !client.mayRead(at.station())
+                || !client.topics().mayRead(station, message.topic())
+                || !client.topics().mayRead(at.station(), message.topic())
                 || scope.services().cleanup().isDeleted(at)
                 || client.station(at.station()).filter(Station::isAckBased).isPresent()
                 || (message.expiresAtMillis() != 0 && message.expiresAtMillis() <= System.currentTimeMillis())

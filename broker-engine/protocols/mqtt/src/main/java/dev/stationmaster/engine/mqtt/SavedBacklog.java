@@ -33,8 +33,9 @@ final class SavedBacklog {
         this.scope = scope;
         this.session = session;
         this.onProgress = onProgress;
-        this.hasMorePages =
-                session != null && session.saved() != null && scope.client().mayRead(TopicAddress.DEFAULT_STATION);
+        this.hasMorePages = session != null
+                && session.saved() != null
+                && scope.client().topics().mayReadSomeIn(TopicAddress.DEFAULT_STATION);
     }
 
     /// While this holds, newer messages must wait.

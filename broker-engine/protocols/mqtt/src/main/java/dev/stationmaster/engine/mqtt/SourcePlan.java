@@ -106,14 +106,14 @@ final class SourcePlan {
 
     /// Whether the filter needs the default station, and the user may read that.
     static boolean needsDefaultStation(StationClient client, TopicFilter filter) {
-        return namedStation(client, filter).isEmpty() && client.mayRead(TopicAddress.DEFAULT_STATION);
+        return namedStation(client, filter).isEmpty() && mayReceive(client, filter, TopicAddress.DEFAULT_STATION);
     }
 
     /// Why the filter cannot receive from the station that it names.
     static Optional<MqttException> stationProblem(StationClient client, TopicFilter filter) {
         return namedStation(client, filter).map(station -> {
-            if (!client.mayRead(station.name())) {
-                return mayNotRead(client, station.name());
+            if (!mayReceive(client, filter, station.name())) {
+                return mayNotRead(client, filter, station.name());
             }
             return station.isAckBased() && !isWholeStationShare(filter)
                     ? new MqttException(
@@ -124,9 +124,25 @@ final class SourcePlan {
         });
     }
 
-    private static MqttException mayNotRead(StationClient client, String station) {
+    /// A member of a shared subscription takes messages away from the others, so it must be allowed all that it could
+    /// get. The right on a station's topics does not include the groups of other sessions.
+    private static boolean mayReceive(StationClient client, TopicFilter filter, String station) {
+        if (!filter.isShared()) {
+            return client.topics().mayReadSome(station, filter.pattern());
+        }
+        boolean namesSession =
+                isWholeStationShare(filter) && MqttNames.isSession(MqttNames.wholeStationGroup(filter.shareName()));
+        return client.topics().mayReadAll(station, filter.pattern()) && (!namesSession || client.mayRead(station));
+    }
+
+    private static MqttException mayNotRead(StationClient client, TopicFilter filter, String station) {
+        String what = !client.topics().readsByTopic()
+                ? "station " + station
+                : filter.isShared()
+                        ? "all of " + filter.pattern() + ", as a shared subscription requires"
+                        : "any topic of " + filter.pattern();
         return new MqttException(
-                ReasonCode.NOT_AUTHORIZED, "user " + client.identity().user() + " may not read station " + station);
+                ReasonCode.NOT_AUTHORIZED, "user " + client.identity().user() + " may not read " + what);
     }
 
     /// Checks a new subscription's filter, and counts its partitions. The plan is then good only for further checks.
@@ -138,13 +154,15 @@ final class SourcePlan {
             throw problem.get();
         }
         String first = filter.firstLevel();
-        boolean isAllowed = client.mayRead(TopicAddress.DEFAULT_STATION)
+        boolean isAllowed = mayReceive(client, filter, TopicAddress.DEFAULT_STATION)
                 || (filter.beginsWithWildcard()
-                        ? !client.readableStations().isEmpty()
+                        ? client.readableStations().stream()
+                                .anyMatch(station -> mayReceive(client, filter, station.name()))
                         // The station may be created later.
-                        : StationAdministration.nameProblem("Station", first).isEmpty() && client.mayRead(first));
+                        : StationAdministration.nameProblem("Station", first).isEmpty()
+                                && mayReceive(client, filter, first));
         if (!isAllowed) {
-            throw mayNotRead(client, TopicAddress.DEFAULT_STATION);
+            throw mayNotRead(client, filter, TopicAddress.DEFAULT_STATION);
         }
         if (!tryAdd(sourcesOf(filter))) {
             throw new MqttException(
@@ -179,10 +197,9 @@ final class SourcePlan {
         List<Source> needed = new ArrayList<>(2);
         TopicFilter share = filter.isShared() ? filter : null;
         Optional<Station> named = namedStation(client, filter);
-        List<Station> matching = filter.beginsWithWildcard()
-                ? client.readableStations()
-                : named.filter(station -> client.mayRead(station.name())).stream()
-                        .toList();
+        List<Station> matching = (filter.beginsWithWildcard() ? client.readableStations().stream() : named.stream())
+                .filter(station -> mayReceive(client, filter, station.name()))
+                .toList();
         for (Station station : matching) {
             if (isWholeStationShare(filter)) {
                 Key key = new Key(station.id(), MqttNames.wholeStationGroup(filter.shareName()));
@@ -193,12 +210,13 @@ final class SourcePlan {
         }
         defaultSource(Set.of(filter.pattern()), share)
                 .filter(source -> named.isEmpty() || exists.test(source.key()))
+                .filter(_ -> mayReceive(client, filter, TopicAddress.DEFAULT_STATION))
                 .ifPresent(needed::add);
         return needed;
     }
 
     private boolean allowsFilters(Station station) {
-        return !station.isAckBased() && client.mayRead(station.name());
+        return !station.isAckBased() && client.topics().mayReadSomeIn(station.name());
     }
 
     private Optional<Station> defaultStation() {

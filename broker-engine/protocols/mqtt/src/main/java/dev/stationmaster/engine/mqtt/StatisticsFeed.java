@@ -34,7 +34,7 @@ final class StatisticsFeed {
         TopicFilter filter = subscription.filter();
         if (filter.isShared()
                 || !filter.firstLevel().equals("$SYS")
-                || !scope.client().mayRead(TopicAddress.DEFAULT_STATION)) {
+                || !scope.client().topics().mayReadSome(TopicAddress.DEFAULT_STATION, filter.pattern())) {
             return;
         }
         subscriptions.put(filter, subscription);
@@ -83,7 +83,8 @@ final class StatisticsFeed {
     }
 
     private void offer(MqttSubscription subscription, String topic, String value, boolean isRetained) {
-        if (subscription.filter().matches(topic)) {
+        if (subscription.filter().matches(topic)
+                && scope.client().topics().mayRead(TopicAddress.DEFAULT_STATION, topic)) {
             ApplicationMessage message = new ApplicationMessage(
                     topic, 0, true, MessageProperties.NONE, 0, value.getBytes(StandardCharsets.UTF_8));
             pending.put(topic, new Update(message, subscription.optionsFor(message, isRetained)));

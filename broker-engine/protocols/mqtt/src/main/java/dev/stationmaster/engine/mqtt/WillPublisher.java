@@ -29,7 +29,8 @@ final class WillPublisher {
     /// @throws StationException if it should be tried again
     void publish(String name, SessionRecord session, Will will) {
         try {
-            StationClient client = stations.openDetached(session.user(), ApplicationMessage.PROTOCOL, name);
+            StationClient client = stations.openDetachedForTopics(
+                    session.user(), ApplicationMessage.PROTOCOL, name, session.clientId());
             String id = ApplicationMessage.ID_PREFIX + session.presence().connection();
             publish(client, will.message().withExpiry(ApplicationMessage.expiryTime(will.expirySeconds())), id);
         } catch (StationException e) {
