@@ -1,5 +1,6 @@
 package dev.stationmaster.metadata;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,7 @@ public final class TopicPattern {
     /// Marks a topic of one level, which would otherwise be the name of a station.
     public static final String PREFIX = "topic:";
 
-    public static final int LENGTH_MAX = 256;
+    private static final int BYTES_MAX = 256;
 
     private static final Pattern PLACEHOLDER = Pattern.compile("%[uc]");
     private static final Pattern ESCAPE = Pattern.compile("%(20|25|2[aAcC])");
@@ -79,8 +80,8 @@ public final class TopicPattern {
     /// The rule that a normalized topic pattern breaks.
     public static Optional<String> problem(String pattern) {
         String filter = filterOf(pattern);
-        if (filter.isEmpty() || pattern.length() > LENGTH_MAX) {
-            return Optional.of("it must have 1 to " + LENGTH_MAX + " characters");
+        if (filter.isEmpty() || pattern.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
+            return Optional.of("it must have 1 to " + BYTES_MAX + " bytes");
         }
         if (filter.chars().anyMatch(c -> Character.isISOControl(c) || c == ',')) {
             return Optional.of("it must not contain control characters or commas; write a comma as %2c");
@@ -185,6 +186,10 @@ public final class TopicPattern {
 
     /// Whether it matches every topic that the filter matches.
     boolean covers(String[] filter) {
+        if (filter[0].equals("#")) {
+            // No topic is without a first level.
+            return covers(new String[] {"+", "#"});
+        }
         if (skips(filter)) {
             return false;
         }

@@ -49,7 +49,8 @@ public final class TopicRules {
     /// @param user `""` for any user
     public static Optional<String> closingPattern(List<String> deny, String user, String station) {
         for (String pattern : deny) {
-            if (TopicPattern.isTopic(pattern) && isIn(station, TopicPattern.deny(pattern, user, ""))) {
+            if (TopicPattern.isTopic(pattern)
+                    && isIn(withoutPartition(station), TopicPattern.deny(pattern, user, ""))) {
                 return Optional.of(pattern);
             }
         }
@@ -62,6 +63,11 @@ public final class TopicRules {
                 .map(pattern ->
                         ": the role denies " + pattern + ", and this needs the right on all topics of " + station)
                 .orElse("");
+    }
+
+    private static String withoutPartition(String name) {
+        int dollar = name.indexOf('$', 1);
+        return dollar < 0 ? name : name.substring(0, dollar);
     }
 
     private static boolean isIn(String station, TopicPattern pattern) {

@@ -48,8 +48,8 @@ public record Rights(String user, UserKind kind, @Nullable Role role) {
         return (station, topic) -> isStationName(station) && rules.allows(station, topic);
     }
 
-    /// Another spelling of a station's name would get round a deny pattern.
-    private static boolean isStationName(String name) {
+    /// Whether it is spelled as a station is. Another spelling would get round a deny pattern.
+    public static boolean isStationName(String name) {
         return STATION_NAME.matcher(name).matches();
     }
 

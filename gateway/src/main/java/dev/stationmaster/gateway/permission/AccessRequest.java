@@ -8,6 +8,7 @@ import dev.stationmaster.gateway.endpoint.RequestField;
 import dev.stationmaster.gateway.http.Request;
 import dev.stationmaster.metadata.TopicRules;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.StreamReadFeature;
@@ -96,7 +97,9 @@ final class AccessRequest {
             return "all stations";
         }
         Role role = rights.role();
-        return role == null ? name : name + TopicRules.explainClosed(denied.apply(role), rights.user(), name);
+        return role == null
+                ? name
+                : name + TopicRules.explainClosed(denied.apply(role), rights.user(), name.toLowerCase(Locale.ROOT));
     }
 
     void requireManage() {

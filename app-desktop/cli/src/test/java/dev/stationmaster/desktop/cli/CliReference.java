@@ -126,7 +126,8 @@ final class CliReference {
         paragraph("| Argument or option | Description | Default |\n| --- | --- | --- |");
         for (ArgSpec argument : arguments) {
             String label = argument instanceof OptionSpec option ? CommandHelp.label(option) : argument.paramLabel();
-            Matcher description = DEFAULT.matcher(String.join(" ", argument.description()));
+            Matcher description =
+                    DEFAULT.matcher(String.join(" ", argument.description()).replace("%%", "%"));
             String defaultValue = description.find() ? description.group(1) : "";
             row("`" + label + "`", markdown(description.replaceFirst("")), markdown(defaultValue));
         }

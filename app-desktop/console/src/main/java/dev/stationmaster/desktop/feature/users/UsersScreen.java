@@ -238,10 +238,6 @@ public final class UsersScreen implements Screen {
             verdict.setText("");
             return;
         }
-        Rights rights = chosen.rights();
-        String may = rights.mayRead(asked)
-                ? rights.mayWrite(asked) ? "both" : "read"
-                : rights.mayWrite(asked) ? "write" : "none";
-        verdict.setText(t("users.may." + may, rights.user(), asked));
+        verdict.setText(AccessCheck.describe(chosen.rights(), asked));
     }
 }
