@@ -32,6 +32,15 @@ public interface DeadLetterStore {
     /// The poison row of a message, without its payload.
     Optional<DeadLetter> byMessage(long streamId, long sequence);
 
+    /// Those of the stream's messages whose poison row names the group.
+    default List<Long> sequencesOfGroup(long streamId, String group, Collection<Long> sequences) {
+        return sequences.stream()
+                .filter(sequence -> byMessage(streamId, sequence)
+                        .filter(row -> row.groups().contains(group))
+                        .isPresent())
+                .toList();
+    }
+
     /// Newest last time first.
     List<DeadLetter> list(Filter filter);
 

@@ -115,6 +115,11 @@ class DeadLetterStoreTest {
                 .contains(id);
         assertThat(letters.byMessage(9_000_000_000L, 1)).isEmpty();
         assertThat(letters.byMessage(1, 8_000_000_000L)).isEmpty();
+        List<Long> asked = List.of(1L, 8_000_000_000L);
+        assertThat(letters.sequencesOfGroup(9_000_000_000L, "g", asked)).containsExactly(8_000_000_000L);
+        assertThat(letters.sequencesOfGroup(9_000_000_000L, "other", asked)).isEmpty();
+        letters.drop(DeadLetterChoice.ofIds(List.of(id)), 1);
+        assertThat(letters.sequencesOfGroup(9_000_000_000L, "g", asked)).isEmpty();
     }
 
     @Test

@@ -102,6 +102,19 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
     }
 
     @Override
+    public List<Long> sequencesOfGroup(long streamId, String group, Collection<Long> sequences) {
+        return database.call(handle -> handle.createQuery("select d.sequence from dead_letters d"
+                        + " join dead_letter_groups g on g.dead_letter_id = d.id and g.group_name = :group"
+                        + " where d.stream_id = :stream and d.sequence = any(:sequences)"
+                        + " and d.kind = 'poison' and d.dropped_at is null")
+                .bind("group", group)
+                .bind("stream", streamId)
+                .bindArray("sequences", Long.class, sequences)
+                .mapTo(Long.class)
+                .list());
+    }
+
+    @Override
     public List<DeadLetter> list(Filter filter) {
         Place below = filter.below();
         String after = below == null ? "" : " and (last_at, id) < (:lastAt, :below)";

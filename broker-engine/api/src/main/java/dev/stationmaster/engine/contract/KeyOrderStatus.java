@@ -16,6 +16,9 @@ public record KeyOrderStatus(
     /// The unsettled messages and dead letters that a partition keeps track of.
     public static final int LOOK_AHEAD_MAX = 100_000;
 
+    /// The keys that a partition keeps track of; more fill the look-ahead too.
+    public static final int KEYS_MAX = 10_000;
+
     public static final int BLOCKED_MAX = 20;
 
     public KeyOrderStatus {

@@ -5,6 +5,7 @@ import dev.stationmaster.engine.contract.filter.FieldPath;
 import dev.stationmaster.engine.contract.filter.FieldReader;
 import dev.stationmaster.engine.contract.filter.FilterSyntaxException;
 import dev.stationmaster.engine.input.InvalidInputException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -95,7 +96,11 @@ public final class OrderKey {
             case KEY -> ownKey(subject, headers);
             case SUBJECT -> subject;
             case HEADER -> Objects.requireNonNullElse(HeaderBlock.valueIgnoreCase(headers, name), "");
-            case FIELD -> Objects.requireNonNull(field).read(payload).orElse("");
+            case FIELD ->
+                Objects.requireNonNull(field)
+                        .read(payload)
+                        .map(OrderKey::wellFormed)
+                        .orElse("");
         };
         return shorten(key);
     }
@@ -112,6 +117,11 @@ public final class OrderKey {
         return AmqpProperties.decode(HeaderBlock.value(headers, AmqpProperties.HEADER))
                 .map(AmqpProperties::routingKey)
                 .orElse("");
+    }
+
+    /// A JSON escape can produce half of a surrogate pair, which would change when the key is stored.
+    private static String wellFormed(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
     /// Two keys with the same result are ordered as one, which costs only parallelism.

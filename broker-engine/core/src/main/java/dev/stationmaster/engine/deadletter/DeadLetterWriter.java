@@ -29,6 +29,7 @@ import dev.stationmaster.metadata.NewDeadLetter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -83,7 +84,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
 
     /// Letters of outboxes on their way: an outbox brings all of its own again each time that this node takes its group
     /// over.
-    private final Set<Key> taken = ConcurrentHashMap.newKeySet();
+    private final Map<Key, NewDeadLetter> taken = new ConcurrentHashMap<>();
 
     private record Key(GroupScope outbox, long outboxId) {}
 
@@ -134,13 +135,31 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                 instant(letter.groupTimeNanos()));
         if (row == null) {
             tellDone(context, new long[] {letter.outboxId()});
-        } else if (taken.add(new Key(context, letter.outboxId()))) {
+        } else if (taken.putIfAbsent(new Key(context, letter.outboxId()), row) == null) {
             NewDeadLetter whole = unwritten.size() < TRAILS_MAX
                     ? row.withTrail(deliveries(trail, row.group(), context.leaderTimeNanos() - context.ticker()))
                     : row;
             unwritten.add(letter(whole, letter.message(), letter.consumer(), context, letter.outboxId()));
         }
         return true;
+    }
+
+    @Override
+    public CompletableFuture<Set<Long>> findUnresolved(PartitionView partition, String consumer, List<Long> sequences) {
+        long streamId = partition.streamId();
+        String group = groupOf(consumer);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    // Before the query, so that a letter that is written meanwhile is in one of the two.
+                    Set<Long> unresolved = taken.values().stream()
+                            .filter(row ->
+                                    row.streamId() == streamId && row.group().equals(group))
+                            .map(NewDeadLetter::sequence)
+                            .collect(Collectors.toCollection(HashSet::new));
+                    store.ifPresent(rows -> unresolved.addAll(rows.sequencesOfGroup(streamId, group, sequences)));
+                    return unresolved;
+                },
+                Thread::startVirtualThread);
     }
 
     /// A node that has just started may lead a group before it has read again what the group's streams are for.
@@ -294,7 +313,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                 partition.streamId(),
                 message.sequence(),
                 dev.stationmaster.metadata.DeadLetter.Kind.POISON,
-                consumer.replace('#', '.'),
+                groupOf(consumer),
                 reason,
                 deliveries,
                 producer == null ? "unknown" : producer,
@@ -302,6 +321,10 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                 message.payload(),
                 instant(message.timeNanos()),
                 at);
+    }
+
+    private static String groupOf(String consumer) {
+        return consumer.replace('#', '.');
     }
 
     /// @param offsetNanos what makes ticks a time since 1970

@@ -5,20 +5,25 @@ import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
 import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Exhausted;
 import dev.stationmaster.engine.contract.DeliveryEvents.Kind;
+import dev.stationmaster.engine.contract.KeyOrderStatus;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.OrderKey;
 import dev.stationmaster.engine.metrics.NodeMeter;
 import dev.stationmaster.engine.partition.MessageHead;
 import dev.stationmaster.engine.partition.PartitionView;
+import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.router.Router;
+import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import java.util.Collection;
@@ -54,11 +59,13 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     final ConsumerCursor cursor;
     final DeliveryState state;
     final ProgressRecorder recorder;
+    private final StreamBacklog backlog;
     private final PostponedLetters postponed;
     private final DamagedMessages damaged;
     private final Readers readers = new Readers();
     private final String ackPrefix;
     private ConsumerConfig config;
+    private DeliveryOrder order;
     private final long createdNanos;
     private long deliveredCount;
     private long redeliveryCount;
@@ -89,6 +96,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         this.postponed = new PostponedLetters(context, recorder);
         this.damaged = new DamagedMessages(context, this::deliver);
         this.cursor = opening.cursor();
+        this.backlog = new StreamBacklog(this, opening.passedOver());
+        this.order = new SequenceOrder(this, backlog);
         this.createdNanos = opening.createdNanos();
         this.ackPrefix = AckSubject.prefix(partition.config().name(), config.name());
         this.lastActiveTicks = context.ticker();
@@ -107,12 +116,52 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     }
 
     /// What a desk starts from.
+    ///
+    /// @param passedOver the pending messages that are not in `state`
     record Opening(
             ConsumerConfig config,
             long createdNanos,
             DeliveryState state,
             ProgressRecorder recorder,
-            ConsumerCursor cursor) {}
+            ConsumerCursor cursor,
+            SequenceSet passedOver) {}
+
+    /// Chooses the order of deliveries by the policy. Called once the consumer is constructed, and when that changes.
+    final void applyPolicy() {
+        order.close();
+        ConsumerView replicated = isReplicated() ? partition.consumer(name()) : null;
+        OrderKey key = policy().orderBy().orElse(null);
+        order = key == null || replicated == null
+                ? defaultOrder()
+                : new KeyOrder(this, replicated, waitingMessages(), key);
+    }
+
+    DeliveryOrder defaultOrder() {
+        return new SequenceOrder(this, backlog);
+    }
+
+    WaitingMessages waitingMessages() {
+        return backlog;
+    }
+
+    final DeliveryOrder order() {
+        return order;
+    }
+
+    public final DeliveryPolicy policy() {
+        return state.policy();
+    }
+
+    /// Null unless it is ordered by key.
+    public final @Nullable KeyOrderStatus keyOrder() {
+        return order.status();
+    }
+
+    /// The dead letter of this message is on its way to the database.
+    public final void onDeadLetterTaken(long sequence) {
+        state.forgetTrail(sequence);
+        order.onDeadLetterTaken(sequence);
+    }
 
     /// Delivers what can be delivered now.
     public abstract void deliver();
@@ -172,8 +221,12 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             pausedUntilNanos = changed.pausedUntilNanos();
             stream.advisories().pause(streamName(), name(), pausedUntilNanos, pauseLeftNanos() > 0);
         }
+        DeliveryPolicy before = policy();
         state.configure(changed);
         cursor.configure(changed);
+        if (!before.orderBy().equals(policy().orderBy()) || before.holdsKeys() != policy().holdsKeys()) {
+            applyPolicy();
+        }
         deliver();
         wake();
     }
@@ -229,7 +282,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
 
     /// A message that was never delivered is delivered or skipped now.
     void onTaken(long sequence) {
-        cursor.onDelivered(sequence);
+        backlog.take(sequence);
     }
 
     private void skipLost(long sequence) {
@@ -264,32 +317,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
 
     @Nullable
     StoredMessage nextWhole() {
-        for (long again = state.firstAgain(); again != 0; again = state.firstAgain()) {
-            StoredMessage message = partition.load(again);
-            if (message != null) {
-                return message;
-            }
-            state.drop(again);
-        }
-        if (isStalled()) {
-            return null;
-        }
-        passSettledAhead();
-        return cursor.next();
-    }
-
-    /// The course goes on behind messages that were settled before they could be delivered here.
-    private void passSettledAhead() {
-        while (state.hasSettledAhead()) {
-            long next = cursor.nextSequence();
-            if (!state.isSettledAhead(next)) {
-                return;
-            }
-            cursor.onDelivered(next);
-            state.skipTo(next);
-            // Else the record would have a gap that nothing explains.
-            note(Kind.MOVED, null, 0, 0, context.ticker());
-        }
+        return order.next();
     }
 
     final boolean isStalled() {
@@ -324,8 +352,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     }
 
     /// How many messages could be delivered now, redeliveries included.
-    long available() {
-        return cursor.undelivered() + state.waitingAgain();
+    final long available() {
+        return order.available();
     }
 
     /// The count in the ack subject of this message's next delivery.
@@ -333,8 +361,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return undelivered() - (state.entry(sequence) == null ? 1 : 0);
     }
 
-    boolean hasCandidate() {
-        return !isPaused() && (state.waitingAgain() > 0 || (!isStalled() && cursor.undelivered() > 0));
+    final boolean hasCandidate() {
+        return !isPaused() && order.hasCandidate();
     }
 
     /// The message as it would be sent now.
@@ -358,13 +386,14 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return new Message(message.subject(), reply, HeaderBlock.appendLines(message.headers(), size), new byte[0]);
     }
 
-    /// Whether this delivery may only be sent once its record is applied: it is the last one allowed
-    /// (docs/architecture.md#consumers).
+    /// Whether this delivery may only be sent once its record is applied: it is the last one allowed, or
+    /// its order requires that (docs/architecture.md#consumers).
     final boolean needsRecordFirst(long sequence) {
-        return recorder.isReplicated()
+        boolean isLast = recorder.isReplicated()
                 && config.maxDeliver() > 0
                 && config.ackPolicy() != AckPolicy.NONE
                 && state.nextDeliveries(sequence) >= config.maxDeliver();
+        return isLast || order.needsRecordFirst(sequence);
     }
 
     /// @param reader who gets it, null when nobody can tell
@@ -401,7 +430,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return readers.all();
     }
 
-    private void note(Kind kind, @Nullable Reader reader, long sequence, int deliveries, long ticks) {
+    final void note(Kind kind, @Nullable Reader reader, long sequence, int deliveries, long ticks) {
         stream.note(kind, name(), reader, sequence, deliveries, ticks);
     }
 
@@ -415,8 +444,12 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
 
     /// A client's word about a delivery.
     public void onAck(AckSubject subject, Message message, ClientIdentity from) {
-        AckReply reply = AckReply.parse(message.payload());
+        AckReply sent = AckReply.parse(message.payload());
         long sequence = subject.sequence();
+        if (!(sent instanceof AckReply.Unknown) && !backlog.tryAdopt(sequence, message.subject())) {
+            return;
+        }
+        AckReply reply = order.onReply(subject, sent);
         lastActiveTicks = context.ticker();
         boolean mayFreeDelivery = config.maxAckPending() > 0;
         boolean known = isKnown(sequence);
@@ -438,7 +471,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
                     stream.advisories().naked(subject, message.subject());
                     note(Kind.NAKED, reader, sequence, entry.deliveries, lastActiveTicks);
                 }
-                state.nak(sequence, lastActiveTicks, delay, context.leaderTimeNanos() + delay);
+                state.retry(sequence, lastActiveTicks, context.leaderTimeNanos(), delay);
                 mayFreeDelivery = true;
             }
             case AckReply.Release _ -> {
@@ -495,7 +528,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         } else if (wasDeliveredByAnother(sequence, ackSubject)) {
             settled = state.settleAhead(sequence);
             cursor.invalidate();
-            passSettledAhead();
+            backlog.passSettledAhead();
         } else {
             return false;
         }
@@ -623,7 +656,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         long now = context.ticker();
         // A pull client need not pull while it processes messages. A push client stays subscribed.
         boolean inWork = config.deliverSubject().isEmpty() && state.inWork() > 0;
-        state.expire(now);
+        state.expire(now, context.leaderTimeNanos());
         onTick(now);
         if (inWork || isAttended()) {
             lastActiveTicks = now;
@@ -659,6 +692,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             }
             recorder.close(reason == CloseReason.DELETED ? NOT_FOUND : STOPPED);
             postponed.close();
+            order.close();
             onClosed(reason);
         }
     }
@@ -682,7 +716,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
 
     /// Messages that this consumer has never delivered.
     public long undelivered() {
-        return cursor.undelivered() - state.settledAhead(partition::has);
+        return backlog.estimate() - state.settledAhead(partition::has);
     }
 
     /// The messages that are neither [#undelivered] nor settled.
@@ -692,12 +726,12 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
 
     /// How many of the [#undelivered] messages lie at or below the delivered mark.
     public long passedOver() {
-        return 0;
+        return backlog.passedOver();
     }
 
     /// The highest stream sequence with everything at or below it settled.
     public long ackFloorStream() {
-        return state.ackFloorStream();
+        return Math.min(state.ackFloorStream(), backlog.oldestPassedOver() - 1);
     }
 
     /// False for one that lives on the leader only.

@@ -4,6 +4,8 @@ import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.partition.LeaderSide.DeadLetter;
 import dev.stationmaster.engine.partition.PartitionView;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /// Where a leader's dead letters go; implemented by the room `deadletter`.
 public interface DeadLetterSink {
@@ -16,6 +18,13 @@ public interface DeadLetterSink {
 
     /// Whether a message of this stream becomes a dead letter when its consumer gives it up.
     boolean keepsGivenUp(PartitionView partition);
+
+    /// Which of these messages have a dead letter of the consumer that is neither resent and acknowledged nor dropped.
+    /// One that was [taken][#take] counts until it is written. Fails if that is unknown. Must not block.
+    default CompletableFuture<Set<Long>> findUnresolved(
+            PartitionView partition, String consumer, List<Long> sequences) {
+        return CompletableFuture.completedFuture(Set.of());
+    }
 
     /// With its stream a message's dead letter goes too.
     void onStreamDeleted(long streamId);

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
 import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Range;
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.partition.PartitionView.Pending;
 import dev.stationmaster.engine.sequence.SequenceSet;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A consumer's working state on the leader: what was delivered, what is ack pending, what is due again. It runs
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// `pending` holds delivered, unsettled messages in order of sequence, so the ack floor lies just below its first
 /// entry.
-/// That is the order of insertion, except in a queue, which can deliver a message before older ones.
+/// That is the order of insertion, except where a message can be delivered before older ones.
 public final class DeliveryState {
     /// One delivered and unsettled message. `due` is in ticks: when its ack wait is over, [Long#MAX_VALUE] when it
     /// waits in
@@ -50,6 +52,12 @@ public final class DeliveryState {
         /// Whether this leader made its last delivery.
         boolean ours;
 
+        /// Whether its delay is the backoff after an expired ack wait.
+        boolean isTimedOut;
+
+        /// Whether it is unknown if its first delivery took place.
+        boolean isPresumed;
+
         Entry(long consumerSequence, int deliveries) {
             this.consumerSequence = consumerSequence;
             this.deliveries = deliveries;
@@ -60,7 +68,7 @@ public final class DeliveryState {
     /// more: who leads next would deliver it again, and so nothing is lost between the two words.
     private record GivenUp(int deliveries, long untilTicks) {}
 
-    private final SequencedMap<Long, Entry> pending;
+    private SequencedMap<Long, Entry> pending;
     private final TreeSet<Long> again = new TreeSet<>();
     private final LinkedHashMap<Long, GivenUp> givenUp = new LinkedHashMap<>();
 
@@ -71,12 +79,13 @@ public final class DeliveryState {
     private final DueTimes dueTimes = new DueTimes();
     private final ProgressDraft draft;
     private ConsumerConfig config;
+    private DeliveryPolicy policy;
     private long deliveredStream;
     private long deliveredConsumer;
     private int redeliveredCount;
     private MaxDeliveries onMaxDeliveries = (sequence, deliveries) -> {};
 
-    private Observer observer = new Observer() {};
+    private Observer[] observers = {};
 
     /// Is notified when a pending message changes hands.
     interface Observer {
@@ -84,6 +93,8 @@ public final class DeliveryState {
         default void onDueAgain(long sequence) {}
 
         default void onNoLongerDue(long sequence) {}
+
+        default void onDelivered(long sequence) {}
 
         /// No client holds it any more: it is settled, gone or delayed.
         default void onReleased(long sequence) {}
@@ -105,6 +116,7 @@ public final class DeliveryState {
         this.pending = pending;
         this.ahead = ahead;
         this.config = config;
+        this.policy = config.deliveryPolicy();
         this.draft = draft;
         this.deliveredStream = startSequence - 1;
     }
@@ -115,11 +127,13 @@ public final class DeliveryState {
         takeOver(view, _ -> true, nowTicks, groupTimeNanos);
     }
 
-    /// Takes over for a queue. Only the messages that were redelivered or delayed become pending: the others may never
+    /// Takes over for a consumer that passes messages over. Only the messages that were redelivered or delayed become
+    /// pending: the others may never
     /// have been delivered, and there can be millions.
-    static DeliveryState ofQueue(ConsumerView view, ProgressDraft draft, long nowTicks, long groupTimeNanos) {
-        DeliveryState state = new DeliveryState(
-                view.config(), Math.max(1, view.startSequence()), new SequenceSet(), new TreeMap<>(), draft);
+    static DeliveryState ofRedeliveries(
+            ConsumerView view, SequenceSet ahead, ProgressDraft draft, long nowTicks, long groupTimeNanos) {
+        DeliveryState state =
+                new DeliveryState(view.config(), Math.max(1, view.startSequence()), ahead, new TreeMap<>(), draft);
         state.takeOver(view, item -> item.deliveries() > 1 || item.dueGroupTimeNanos() > 0, nowTicks, groupTimeNanos);
         return state;
     }
@@ -145,14 +159,42 @@ public final class DeliveryState {
         });
     }
 
-    void observe(Observer next) {
-        observer = next;
+    /// Observers are notified in the order in which they were added.
+    void addObserver(Observer observer) {
+        observers = Stream.concat(Stream.of(observers), Stream.of(observer)).toArray(Observer[]::new);
+    }
+
+    void removeObserver(Observer observer) {
+        observers = Stream.of(observers).filter(each -> !each.equals(observer)).toArray(Observer[]::new);
+    }
+
+    /// Allows deliveries out of sequence, and [#nextPending], from now on.
+    void sortPending() {
+        if (!(pending instanceof TreeMap)) {
+            pending = new TreeMap<>(pending);
+        }
+    }
+
+    /// The lowest pending message at or above the sequence; 0 for none. Needs [#sortPending].
+    long nextPending(long sequence) {
+        Long next = ((TreeMap<Long, Entry>) pending).ceilingKey(sequence);
+        return next == null ? 0 : next;
     }
 
     /// Makes a message pending that an earlier leader has delivered, or may have.
     void adopt(long sequence, long nowTicks) {
+        adopt(sequence, nowTicks, false);
+    }
+
+    /// As [#adopt], but the delivery does not count unless a client replies to it.
+    void presumeDelivered(long sequence, long sinceTicks) {
+        adopt(sequence, sinceTicks, true);
+    }
+
+    private void adopt(long sequence, long nowTicks, boolean isPresumed) {
         Entry entry = new Entry(Math.max(1, deliveredConsumer), 1);
         entry.sentTicks = nowTicks;
+        entry.isPresumed = isPresumed;
         pending.put(sequence, entry);
         skipTo(sequence);
         setDue(sequence, entry, nowTicks + ackWait(1));
@@ -199,20 +241,32 @@ public final class DeliveryState {
 
     /// Forgets a message without settling it; the caller replicates what becomes of it.
     void withdraw(long sequence) {
-        remove(sequence);
+        if (!remove(sequence)) {
+            notifyReleased(sequence);
+        }
+    }
+
+    private void notifyReleased(long sequence) {
+        for (Observer observer : observers) {
+            observer.onReleased(sequence);
+        }
     }
 
     private boolean addAgain(long sequence) {
         boolean isAdded = again.add(sequence);
         if (isAdded) {
-            observer.onDueAgain(sequence);
+            for (Observer observer : observers) {
+                observer.onDueAgain(sequence);
+            }
         }
         return isAdded;
     }
 
     private void removeAgain(long sequence) {
         if (!again.isEmpty() && again.remove(sequence)) {
-            observer.onNoLongerDue(sequence);
+            for (Observer observer : observers) {
+                observer.onNoLongerDue(sequence);
+            }
         }
     }
 
@@ -244,6 +298,11 @@ public final class DeliveryState {
 
     void configure(ConsumerConfig changed) {
         config = changed;
+        policy = changed.deliveryPolicy();
+    }
+
+    DeliveryPolicy policy() {
+        return policy;
     }
 
     public long deliveredStream() {
@@ -387,13 +446,17 @@ public final class DeliveryState {
         entry.sentTicks = nowTicks;
         entry.reader = reader;
         entry.ours = true;
+        entry.isPresumed = false;
+        for (Observer observer : observers) {
+            observer.onDelivered(sequence);
+        }
         if (sent) {
             setDue(sequence, entry, nowTicks + ackWait(entry.deliveries));
         }
     }
 
     private static Outcome outcome(Entry entry) {
-        return entry.naked || entry.delayedUntil > 0 ? Outcome.REFUSED : Outcome.EXPIRED;
+        return entry.naked || (entry.delayedUntil > 0 && !entry.isTimedOut) ? Outcome.REFUSED : Outcome.EXPIRED;
     }
 
     /// The message's last delivery, null when this leader did not make it.
@@ -498,21 +561,36 @@ public final class DeliveryState {
         if (entry == null) {
             return;
         }
+        entry.isPresumed = false;
         if (isLast(entry)) {
             giveUp(sequence, entry, Outcome.REFUSED);
         } else if (delayNanos > 0) {
-            removeAgain(sequence);
-            entry.naked = false;
-            entry.delayedUntil = dueGroupTimeNanos;
-            observer.onReleased(sequence);
-            setDue(sequence, entry, nowTicks + Math.min(delayNanos, Long.MAX_VALUE / 2));
-            draft.delayed(sequence, entry.deliveries, dueGroupTimeNanos);
+            entry.isTimedOut = false;
+            delay(sequence, entry, nowTicks + Math.min(delayNanos, Long.MAX_VALUE / 2), dueGroupTimeNanos);
         } else {
             entry.due = Long.MAX_VALUE;
             entry.delayedUntil = 0;
             entry.naked = true;
             addAgain(sequence);
         }
+    }
+
+    /// A client has failed to process the message.
+    ///
+    /// @param delayNanos 0 for the consumer's retry backoff
+    void retry(long sequence, long nowTicks, long groupTimeNanos, long delayNanos) {
+        Entry entry = pending.get(sequence);
+        long delay = delayNanos > 0 || entry == null ? delayNanos : policy.backoffNanos(entry.deliveries);
+        nak(sequence, nowTicks, delay, groupTimeNanos + delay);
+    }
+
+    private void delay(long sequence, Entry entry, long dueTicks, long dueGroupTimeNanos) {
+        removeAgain(sequence);
+        entry.naked = false;
+        entry.delayedUntil = dueGroupTimeNanos;
+        notifyReleased(sequence);
+        setDue(sequence, entry, dueTicks);
+        draft.delayed(sequence, entry.deliveries, dueGroupTimeNanos);
     }
 
     /// Takes a message out that becomes a dead letter then, without a reason unless [#giveUp] brings one before. All
@@ -548,6 +626,7 @@ public final class DeliveryState {
         if (entry != null && !entry.naked) {
             removeAgain(sequence);
             entry.delayedUntil = 0;
+            entry.isPresumed = false;
             setDue(sequence, entry, nowTicks + ackWait(entry.deliveries));
         }
     }
@@ -576,23 +655,33 @@ public final class DeliveryState {
     }
 
     /// Moves what is due to "again", or out as exhausted.
-    void expire(long nowTicks) {
+    void expire(long nowTicks, long groupTimeNanos) {
         while (!givenUp.isEmpty() && givenUp.firstEntry().getValue().untilTicks <= nowTicks) {
             giveUp(givenUp.firstEntry().getKey(), "");
         }
         while (dueTimes.next() <= nowTicks) {
             for (long sequence : dueTimes.take(nowTicks)) {
                 Entry entry = pending.get(sequence);
-                if (entry == null || entry.due > nowTicks) {
-                    continue;
-                }
-                if (isLast(entry)) {
-                    giveUp(sequence, entry, outcome(entry));
-                } else {
-                    entry.due = Long.MAX_VALUE;
-                    addAgain(sequence);
+                if (entry != null && entry.due <= nowTicks) {
+                    onDue(sequence, entry, nowTicks, groupTimeNanos);
                 }
             }
+        }
+    }
+
+    private void onDue(long sequence, Entry entry, long nowTicks, long groupTimeNanos) {
+        long backoff = entry.delayedUntil > 0 ? 0 : policy.backoffNanos(entry.deliveries);
+        if (entry.isPresumed) {
+            entry.due = Long.MAX_VALUE;
+            notSent(sequence);
+        } else if (isLast(entry)) {
+            giveUp(sequence, entry, outcome(entry));
+        } else if (backoff > 0) {
+            entry.isTimedOut = true;
+            delay(sequence, entry, nowTicks + backoff, groupTimeNanos + backoff);
+        } else {
+            entry.due = Long.MAX_VALUE;
+            addAgain(sequence);
         }
     }
 
@@ -620,7 +709,7 @@ public final class DeliveryState {
 
     private void forget(long sequence, Entry entry) {
         removeAgain(sequence);
-        observer.onReleased(sequence);
+        notifyReleased(sequence);
         if (entry.deliveries > 1) {
             redeliveredCount--;
         }
@@ -643,7 +732,7 @@ public final class DeliveryState {
         dueTimes.add(due, sequence);
     }
 
-    private long ackWait(int deliveries) {
+    long ackWait(int deliveries) {
         List<Long> backoff = config.backoffNanos();
         long wait = backoff.isEmpty()
                 ? config.ackWaitNanos()

@@ -87,6 +87,20 @@ final class QueueBacklog {
         return 0;
     }
 
+    boolean contains(long sequence) {
+        return next(sequence) == sequence;
+    }
+
+    /// The lowest sequence at or above this one, whatever its band; 0 for none.
+    long next(long sequence) {
+        long lowest = 0;
+        for (SequenceSet band : bands.values()) {
+            long next = band.next(sequence);
+            lowest = lowest == 0 || (next != 0 && next < lowest) ? next : lowest;
+        }
+        return lowest;
+    }
+
     /// The lowest sequence; [Long#MAX_VALUE] for none.
     long oldest() {
         long oldest = Long.MAX_VALUE;

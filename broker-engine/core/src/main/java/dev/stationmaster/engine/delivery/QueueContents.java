@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Methods that read messages throw [dev.stationmaster.engine.storage.DamagedRecordException] before they change
 /// anything about that message. Confined to the group loop.
-final class QueueContents {
+final class QueueContents implements WaitingMessages {
     /// Messages that are admitted or removed in one turn of the loop.
     private static final int TURN = 4096;
 
@@ -106,6 +106,39 @@ final class QueueContents {
             turnLeft--;
         }
         return null;
+    }
+
+    @Override
+    public long nextFrom(long sequence) {
+        long admitted = backlog.next(sequence);
+        return admitted != 0 ? admitted : arrivals.next();
+    }
+
+    @Override
+    public void passOver(long sequence, boolean isFirstOfKey) {
+        if (arrivals.next() == sequence) {
+            admit(sequence);
+        }
+        queue.state.skipTo(sequence);
+    }
+
+    @Override
+    public boolean contains(long sequence) {
+        return backlog.contains(sequence);
+    }
+
+    @Override
+    public @Nullable StoredMessage loadWaiting(long sequence) {
+        StoredMessage message = partition.load(sequence);
+        if (message == null) {
+            forget(sequence);
+        }
+        return message == null || tryExpire(message) ? null : message;
+    }
+
+    @Override
+    public boolean isReclaimedAfterFailover() {
+        return true;
     }
 
     /// Admits the new messages and applies the limits, for a queue that cannot deliver now.
@@ -320,7 +353,8 @@ final class QueueContents {
     }
 
     /// Exact once the new messages are admitted.
-    long estimate() {
+    @Override
+    public long estimate() {
         return backlog.count() + arrivals.estimate();
     }
 

@@ -59,7 +59,7 @@ public final class QueueDelivery extends PullDelivery {
                 partition, config().selection(), pending, state.deliveredStream(), view.settledAhead());
         this.contents = new QueueContents(this, policy, arrivals, evictions);
         this.takeoverEndTicks = context.ticker() + TAKEOVER_NANOS;
-        state.observe(new StateObserver());
+        state.addObserver(new StateObserver());
         context.execute(this::deliver);
     }
 
@@ -105,7 +105,7 @@ public final class QueueDelivery extends PullDelivery {
             contents.beginTurn();
             super.deliver();
             // With a receiver, new messages wait for the lease or the next turn instead of counting toward the limits.
-            if (!hasReceivers() || pauseLeftNanos() > 0) {
+            if (!hasReceivers() || pauseLeftNanos() > 0 || (isOrderedByKey() && !hasCandidate())) {
                 skippingLost(contents::maintain);
             }
             skippingLost(() -> evictions.send(context.ticker()));
@@ -136,7 +136,10 @@ public final class QueueDelivery extends PullDelivery {
         List<Long> unclaimed = state.unclaimed();
         boolean awaitsActive =
                 policy.hasSingleActiveConsumer() && state.deliveredConsumer() > 0 && !subscribers.hasPreviouslyActive();
-        if (context.ticker() < takeoverEndTicks && (awaitsActive || !inherited.isEmpty() || !unclaimed.isEmpty())) {
+        // A delivery that was never recorded must not overlap with its repetition.
+        boolean awaitsHolders =
+                !inherited.isEmpty() || !unclaimed.isEmpty() || (isOrderedByKey() && contents.hasMessages());
+        if (context.ticker() < takeoverEndTicks && (awaitsActive || awaitsHolders)) {
             return true;
         }
         takeoverEndTicks = Long.MAX_VALUE;
@@ -147,13 +150,23 @@ public final class QueueDelivery extends PullDelivery {
     }
 
     @Override
+    DeliveryOrder defaultOrder() {
+        return new QueueOrder(this, contents);
+    }
+
+    @Override
+    WaitingMessages waitingMessages() {
+        return contents;
+    }
+
+    private boolean isOrderedByKey() {
+        return policy().orderBy().isPresent();
+    }
+
+    @Override
     @Nullable
     StoredMessage nextWhole() {
-        if (isStalled() && state.waitingAgain() == 0) {
-            contents.maintain();
-            return null;
-        }
-        StoredMessage message = contents.next();
+        StoredMessage message = super.nextWhole();
         if (message != null && inherited.contains(message.sequence())) {
             adopt(message.sequence());
             state.makeDue(message.sequence());
@@ -232,7 +245,7 @@ public final class QueueDelivery extends PullDelivery {
             case REQUEUE ->
                 request.sequences().stream()
                         .filter(sequence -> !subscribers.isHeldByAnother(sequence, from))
-                        .forEach(this::requeue);
+                        .forEach(this::retry);
             case LEAVE -> {
                 if (subscriber != null) {
                     subscribers.remove(subscriber);
@@ -271,6 +284,11 @@ public final class QueueDelivery extends PullDelivery {
     private void requeue(long sequence) {
         noteNak(sequence);
         state.nak(sequence, context.ticker(), 0, 0);
+    }
+
+    private void retry(long sequence) {
+        noteNak(sequence);
+        state.retry(sequence, context.ticker(), context.leaderTimeNanos(), 0);
     }
 
     /// Waits for the takeover, because what subscribers hold must stay.
@@ -341,16 +359,6 @@ public final class QueueDelivery extends PullDelivery {
     public void refresh() {
         super.refresh();
         deliver();
-    }
-
-    @Override
-    boolean hasCandidate() {
-        return !isPaused() && contents.hasMessages() && (state.waitingAgain() > 0 || !isStalled());
-    }
-
-    @Override
-    long available() {
-        return contents.estimate();
     }
 
     @Override

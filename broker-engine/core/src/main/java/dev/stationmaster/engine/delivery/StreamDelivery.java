@@ -13,6 +13,7 @@ import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.router.Router;
+import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import java.util.Collection;
 import java.util.List;
@@ -146,7 +147,10 @@ public final class StreamDelivery {
                 desk.retireForRestart(() -> reopen(name));
             }
         } else {
-            if (desk.config().maxAckPending() != view.config().maxAckPending()) {
+            if (desk.config().maxAckPending() != view.config().maxAckPending()
+                    || !desk.policy()
+                            .orderBy()
+                            .equals(view.config().deliveryPolicy().orderBy())) {
                 noteReconfigured(name);
             }
             configure(desk, view.config());
@@ -216,14 +220,37 @@ public final class StreamDelivery {
         ProgressRecorder recorder = new ProgressRecorder(context(), partition, view.name(), true);
         Optional<QueuePolicy> policy = view.config().queuePolicy();
         if (policy.isPresent()) {
-            DeliveryState state = DeliveryState.ofQueue(
-                    view, recorder.draft(), context().ticker(), context().groupTimeNanos());
+            DeliveryState state = DeliveryState.ofRedeliveries(
+                    view,
+                    new SequenceSet(),
+                    recorder.draft(),
+                    context().ticker(),
+                    context().groupTimeNanos());
             Opening opening = opening(view.config(), view.createdNanos(), state, recorder, StartPosition.of(view));
             return add(new QueueDelivery(this, opening, policy.get(), view));
+        }
+        if (view.config().deliveryPolicy().orderBy().isPresent()) {
+            return openOrderedByKey(view, recorder);
         }
         DeliveryState state = new DeliveryState(
                 view, recorder.draft(), context().ticker(), context().groupTimeNanos());
         return open(view.config(), view.createdNanos(), state, recorder, StartPosition.of(view));
+    }
+
+    private ConsumerDelivery openOrderedByKey(ConsumerView view, ProgressRecorder recorder) {
+        DeliveryState state = DeliveryState.ofRedeliveries(
+                view,
+                view.settledAhead(),
+                recorder.draft(),
+                context().ticker(),
+                context().groupTimeNanos());
+        Opening opening = opening(view.config(), view.createdNanos(), state, recorder, StartPosition.of(view));
+        view.forEachPending((sequence, _) -> {
+            if (state.entry(sequence) == null) {
+                opening.passedOver().add(sequence);
+            }
+        });
+        return open(opening);
     }
 
     /// Opens a consumer that lives on the leader only.
@@ -245,8 +272,11 @@ public final class StreamDelivery {
             DeliveryState state,
             ProgressRecorder recorder,
             StartPosition start) {
-        Opening opening = opening(config, createdNanos, state, recorder, start);
-        return add(config.isPush() ? new PushDelivery(this, opening) : new PullDelivery(this, opening));
+        return open(opening(config, createdNanos, state, recorder, start));
+    }
+
+    private ConsumerDelivery open(Opening opening) {
+        return add(opening.config().isPush() ? new PushDelivery(this, opening) : new PullDelivery(this, opening));
     }
 
     private Opening opening(
@@ -256,10 +286,17 @@ public final class StreamDelivery {
             ProgressRecorder recorder,
             StartPosition start) {
         recorder.follow(state);
-        return new Opening(config, createdNanos, state, recorder, new ConsumerCursor(partition, state, config, start));
+        return new Opening(
+                config,
+                createdNanos,
+                state,
+                recorder,
+                new ConsumerCursor(partition, state, config, start),
+                new SequenceSet());
     }
 
     private ConsumerDelivery add(ConsumerDelivery consumer) {
+        consumer.applyPolicy();
         ConsumerDelivery replaced = consumers.put(consumer.name(), consumer);
         if (replaced != null) {
             index.remove(replaced);
@@ -304,6 +341,10 @@ public final class StreamDelivery {
     /// Whether what a consumer gives up becomes a dead letter.
     boolean keepsGivenUp() {
         return host.deadLetters().keepsGivenUp(partition);
+    }
+
+    DeadLetterSink deadLetters() {
+        return host.deadLetters();
     }
 
     public Advisories advisories() {

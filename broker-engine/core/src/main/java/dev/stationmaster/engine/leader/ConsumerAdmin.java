@@ -121,7 +121,8 @@ final class ConsumerAdmin {
                 inHand,
                 consumer.damaged().skippedCount(),
                 consumer.damaged().skipped(),
-                consumer.damaged().awaitedSequence());
+                consumer.damaged().awaitedSequence(),
+                consumer.keyOrder());
     }
 
     private static ConsumerDetails.Reader reader(Reader reader, int held, long offset) {

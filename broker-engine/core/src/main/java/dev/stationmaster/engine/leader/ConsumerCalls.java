@@ -20,6 +20,7 @@ import dev.stationmaster.engine.jsapi.ApiSubject;
 import dev.stationmaster.engine.jsapi.ConsumerDraft;
 import dev.stationmaster.engine.jsapi.ConsumerRequest;
 import dev.stationmaster.engine.jsapi.ConsumerRules;
+import dev.stationmaster.engine.jsapi.DeliveryPolicyRules;
 import dev.stationmaster.engine.jsapi.PedanticRules;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.ClientIdentity;
@@ -137,6 +138,7 @@ final class ConsumerCalls {
         draft.withDefaults(config.consumerLimits());
         draft.ephemeral = livesOnLeader(draft, config);
         ConsumerDelivery existing = stream.consumer(draft.name);
+        DeliveryPolicyRules.apply(draft, existing == null ? null : existing.config(), features);
         if (existing == null) {
             createNew(stream, request, message);
         } else {

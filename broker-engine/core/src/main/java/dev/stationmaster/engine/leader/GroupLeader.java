@@ -345,7 +345,7 @@ public final class GroupLeader implements LeaderSide {
         if (!deadLetters.take(context, partition, effect.letter(), trail)) {
             context.schedule(LETTER_AGAIN_NANOS, () -> bringAgain(effect));
         } else if (consumer != null) {
-            consumer.state().forgetTrail(sequence);
+            consumer.onDeadLetterTaken(sequence);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.consumer.ConsumerState;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.partition.Partition.ExhaustedMessage;
 import dev.stationmaster.engine.replication.Outcome;
@@ -176,6 +177,11 @@ final class ConsumerCommands {
         boolean accepted = letters.test(new ExhaustedMessage(entry.name(), gone.deliveries(), gone.reason(), message));
         if (accepted) {
             ledgers.onDeadLettered(entry);
+            DeliveryPolicy policy = entry.config().deliveryPolicy();
+            if (policy.holdsKeys()) {
+                String key = policy.orderBy().orElseThrow().of(message.subject(), message.headers(), message.payload());
+                entry.state().holdKey(gone.sequence(), key);
+            }
         }
         return accepted;
     }

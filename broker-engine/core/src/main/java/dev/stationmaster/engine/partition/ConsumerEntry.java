@@ -8,6 +8,7 @@ import dev.stationmaster.engine.partition.PartitionView.Pending;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.stream.SubjectFilter;
 import java.util.NavigableMap;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +116,16 @@ final class ConsumerEntry implements ConsumerView {
         NavigableMap<Long, Pending> pending = new TreeMap<>();
         forEachPending(pending::put);
         return pending;
+    }
+
+    @Override
+    public boolean needs(long sequence) {
+        return state.needs(sequence);
+    }
+
+    @Override
+    public SortedMap<Long, String> heldKeys() {
+        return state.heldKeys();
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -205,6 +206,12 @@ public interface PartitionView {
 
         /// Delivered and not settled, by stream sequence; a copy.
         NavigableMap<Long, Pending> pending();
+
+        /// Whether the consumer has yet to settle this message, provided that its filter matches.
+        boolean needs(long sequence);
+
+        /// The keys that wait for a dead letter, by the sequence of its message.
+        SortedMap<Long, String> heldKeys();
 
         /// Visits [#pending] in order, without a copy.
         default void forEachPending(BiConsumer<Long, Pending> action) {

@@ -5,6 +5,7 @@ import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.contract.ConsumerCreation;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.meta.PartitionNames;
 import dev.stationmaster.engine.meta.StationRef;
 import dev.stationmaster.engine.station.StationNames;
@@ -240,8 +241,9 @@ final class ConsumerRequests {
         if (!ending.problem().isEmpty() || hasMembers(station.name(), group)) {
             return ending.problem();
         }
+        // The next member would create the group again without its order and retry settings.
         if (durables.find(station, ending.group())
-                .filter(ConsumerConfig::isKept)
+                .filter(config -> config.isKept() || !config.deliveryPolicy().equals(DeliveryPolicy.NONE))
                 .isPresent()) {
             return "";
         }

@@ -72,7 +72,7 @@ class DeliveryStateTest {
                 }
                 case 5 -> {
                     now += random.nextInt(12) * DueTimes.RESOLUTION_NANOS;
-                    state.expire(now);
+                    state.expire(now, now);
                     expire(model, exhausted, now);
                 }
                 case 6 -> {

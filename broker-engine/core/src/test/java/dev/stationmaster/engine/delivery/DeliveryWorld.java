@@ -13,7 +13,10 @@ import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.stream.StreamConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -32,6 +35,9 @@ public final class DeliveryWorld implements DeadLetterSink {
 
     /// Whether this node has still to read what its streams are for.
     public boolean unnamed;
+
+    /// The sequences whose dead letters are neither resent nor dropped; null while that is unknown.
+    Set<Long> unresolved = new HashSet<>();
 
     public GroupLeader desk;
     private int replies;
@@ -132,6 +138,7 @@ public final class DeliveryWorld implements DeadLetterSink {
         }
         deadLetters.add(letter.consumer() + "#" + letter.message().sequence() + "*" + letter.deliveries()
                 + (letter.reason().isEmpty() ? "" : " " + letter.reason()));
+        unresolved.add(letter.message().sequence());
         trails.add(trail.stream()
                 .map(delivery -> (delivery.ticks() - trail.getFirst().ticks()) / 1_000_000 + " " + delivery.outcome()
                         + (delivery.reader() == null
@@ -139,6 +146,13 @@ public final class DeliveryWorld implements DeadLetterSink {
                                 : " of " + delivery.reader().client().clientId()))
                 .collect(Collectors.joining(", ")));
         return true;
+    }
+
+    @Override
+    public CompletableFuture<Set<Long>> findUnresolved(PartitionView partition, String consumer, List<Long> sequences) {
+        return unresolved == null
+                ? CompletableFuture.failedFuture(new IllegalStateException("the database is down"))
+                : CompletableFuture.completedFuture(Set.copyOf(unresolved));
     }
 
     @Override

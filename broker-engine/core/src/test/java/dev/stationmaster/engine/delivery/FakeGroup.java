@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.FeatureLevel;
@@ -206,6 +207,11 @@ public final class FakeGroup implements GroupScope, Partitions {
                     }
                     return true;
                 });
+            case PartitionCommand.SkipMessages skip ->
+                partition.apply(
+                        skip.consumer(),
+                        new ConsumerProgress(0, 0, skip.ranges(), List.of(), List.of(), List.of()),
+                        _ -> true);
             case PartitionCommand.PurgeStream purge -> {
                 long count = partition.purge(purge.filter(), purge.beforeSequence(), purge.keep());
                 side.carryOut(new Effect.StreamChanged(partition));

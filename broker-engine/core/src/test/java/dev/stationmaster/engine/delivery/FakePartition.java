@@ -5,6 +5,7 @@ import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.consumer.ConsumerStart;
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.partition.MessageHead;
 import dev.stationmaster.engine.partition.PartitionView;
@@ -19,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -81,6 +83,7 @@ public final class FakePartition implements PartitionView {
                         delay.sequence(), (k, old) -> new Pending(old.deliveries(), delay.dueGroupTimeNanos())));
         progress.settled().forEach(range -> {
             state.pending.subMap(range.first(), range.last() + 1).clear();
+            state.heldKeys.subMap(range.first(), range.last() + 1).clear();
             for (long at = Math.max(range.first(), state.delivered + 1); at <= range.last(); at++) {
                 state.ahead.add(at);
             }
@@ -88,6 +91,13 @@ public final class FakePartition implements PartitionView {
         for (ConsumerProgress.Exhausted item : progress.exhausted()) {
             if (state.pending.containsKey(item.sequence()) && exhausted.test(item)) {
                 state.pending.remove(item.sequence());
+                StoredMessage message = messages.get(item.sequence());
+                DeliveryPolicy policy = state.config.deliveryPolicy();
+                if (message != null && policy.holdsKeys()) {
+                    state.heldKeys.put(
+                            item.sequence(),
+                            policy.orderBy().orElseThrow().of(message.subject(), message.headers(), message.payload()));
+                }
             }
         }
     }
@@ -153,6 +163,11 @@ public final class FakePartition implements PartitionView {
                 lastTime,
                 messages.isEmpty() ? 0 : lastSequence - first + 1 - messages.size(),
                 subjects(">", 0, 0).total());
+    }
+
+    @Override
+    public long lastSequence() {
+        return lastSequence;
     }
 
     @Override
@@ -330,6 +345,7 @@ public final class FakePartition implements PartitionView {
         public long deliveredConsumer;
         public final TreeMap<Long, Pending> pending = new TreeMap<>();
         private final SequenceSet ahead = new SequenceSet();
+        private final TreeMap<Long, String> heldKeys = new TreeMap<>();
 
         FakeConsumer(ConsumerConfig config, long created, ConsumerStart start) {
             this.config = config;
@@ -412,6 +428,16 @@ public final class FakePartition implements PartitionView {
         @Override
         public NavigableMap<Long, Pending> pending() {
             return new TreeMap<>(pending);
+        }
+
+        @Override
+        public boolean needs(long sequence) {
+            return sequence > delivered ? !ahead.contains(sequence) : pending.containsKey(sequence);
+        }
+
+        @Override
+        public SortedMap<Long, String> heldKeys() {
+            return heldKeys;
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.consumer;
 
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.message.QueuePolicy;
 import java.util.List;
 import java.util.Map;
@@ -129,6 +130,11 @@ public record ConsumerConfig(
                 && singleFilter
                 && !priority.isEnabled();
         return text != null && isPlain ? QueuePolicy.tryParse(text) : Optional.empty();
+    }
+
+    /// [DeliveryPolicy#NONE] unless the consumer is replicated and acknowledges each message.
+    public DeliveryPolicy deliveryPolicy() {
+        return ephemeral || ackPolicy != AckPolicy.EXPLICIT ? DeliveryPolicy.NONE : DeliveryPolicy.of(metadata);
     }
 
     public boolean isPush() {

@@ -6,6 +6,7 @@ import dev.stationmaster.engine.consumer.ConsumerProgress.Delay;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Exhausted;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Range;
 import dev.stationmaster.engine.image.Fields;
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -15,8 +16,10 @@ import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -35,12 +38,14 @@ import org.jspecify.annotations.Nullable;
 /// It follows its leader by [ConsumerProgress] records. A record may come twice, or after a later one: marks only rise,
 /// and nothing settled becomes pending again. Confined to the group loop.
 public final class ConsumerState {
-    /// Version 2 adds the ledger, and is written only if there is one.
-    private static final int VERSION = 2;
+    /// Version 2 adds the ledger, and version 3 the held keys. Each is written only if it is needed.
+    private static final int VERSION = 3;
 
+    private static final int VERSION_WITHOUT_HELD_KEYS = 2;
     private static final int VERSION_WITHOUT_LEDGER = 1;
     private static final int FIXED_HEAP_BYTES = 1024;
     private static final int MAP_ENTRY_HEAP_BYTES = 80;
+    private static final int HELD_KEY_HEAP_BYTES = 256;
 
     /// What the stream has to say about the sequences between the old delivered mark and the new.
     @FunctionalInterface
@@ -58,6 +63,7 @@ public final class ConsumerState {
     private final SequenceSet settled;
     private final TreeMap<Long, Integer> counts = new TreeMap<>();
     private final TreeMap<Long, Long> due = new TreeMap<>();
+    private final TreeMap<Long, String> heldKeys = new TreeMap<>();
     private ConsumerConfig config;
     private long deliveredStream;
     private long deliveredConsumer;
@@ -126,7 +132,26 @@ public final class ConsumerState {
     }
 
     public void update(ConsumerConfig next) {
+        if (!heldKeys.isEmpty()) {
+            DeliveryPolicy policy = next.deliveryPolicy();
+            if (!policy.holdsKeys()
+                    || !policy.orderBy().equals(config.deliveryPolicy().orderBy())) {
+                heldKeys.clear();
+            }
+        }
         config = next;
+    }
+
+    /// The keys that wait for a dead letter, by the sequence of its message. Settling that message ends the hold.
+    public SortedMap<Long, String> heldKeys() {
+        return Collections.unmodifiableSortedMap(heldKeys);
+    }
+
+    /// Does nothing without a ledger, because nodes below its feature level cannot read held keys either.
+    public void holdKey(long sequence, String key) {
+        if (ledger != null) {
+            heldKeys.put(sequence, key);
+        }
     }
 
     public long createdNanos() {
@@ -168,7 +193,8 @@ public final class ConsumerState {
                 + initial.heapBytes()
                 + pending.heapBytes()
                 + settled.heapBytes()
-                + (long) MAP_ENTRY_HEAP_BYTES * (counts.size() + due.size());
+                + (long) MAP_ENTRY_HEAP_BYTES * (counts.size() + due.size())
+                + (long) HELD_KEY_HEAP_BYTES * heldKeys.size();
     }
 
     public boolean isPending(long sequence) {
@@ -273,6 +299,9 @@ public final class ConsumerState {
                 settleOthers(range, lastSequence, candidates, onSettled);
             }
             settle(range, onSettled);
+            if (!heldKeys.isEmpty()) {
+                heldKeys.subMap(range.first(), true, range.last(), true).clear();
+            }
         }
         raiseFloor(0);
     }
@@ -393,6 +422,7 @@ public final class ConsumerState {
         settled.clear();
         counts.clear();
         due.clear();
+        heldKeys.clear();
         again.forEach(pending::add);
         stays.removeBelow(to.delivered() + 1);
         stays.forEach(settled::add);
@@ -449,7 +479,9 @@ public final class ConsumerState {
     }
 
     public void write(DataOutput out) throws IOException {
-        out.writeByte(ledger == null ? VERSION_WITHOUT_LEDGER : VERSION);
+        int version =
+                ledger == null ? VERSION_WITHOUT_LEDGER : heldKeys.isEmpty() ? VERSION_WITHOUT_HELD_KEYS : VERSION;
+        out.writeByte(version);
         ConsumerConfigCodec.write(out, config);
         out.writeLong(createdNanos);
         Fields.writeCount(out, startSequence);
@@ -473,6 +505,13 @@ public final class ConsumerState {
         Fields.writeCount(out, floorConsumer);
         if (ledger != null) {
             ledger.write(out);
+        }
+        if (version == VERSION) {
+            Fields.writeCount(out, heldKeys.size());
+            for (Map.Entry<Long, String> held : heldKeys.entrySet()) {
+                Fields.writeCount(out, held.getKey());
+                Fields.writeText(out, held.getValue());
+            }
         }
     }
 
@@ -524,6 +563,10 @@ public final class ConsumerState {
         state.floorStream = Fields.readCount(in);
         state.floorConsumer = Fields.readCount(in);
         state.ledger = version == VERSION_WITHOUT_LEDGER ? null : ConsumerLedger.read(in);
+        for (int left = version == VERSION ? Fields.readSize(in, Integer.MAX_VALUE) : 0; left > 0; left--) {
+            long sequence = Fields.readCount(in);
+            state.heldKeys.put(sequence, Fields.readText(in));
+        }
         return state;
     }
 }

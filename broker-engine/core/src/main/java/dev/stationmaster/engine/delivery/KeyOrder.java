@@ -1,0 +1,378 @@
+package dev.stationmaster.engine.delivery;
+
+import dev.stationmaster.engine.contract.KeyOrderStatus;
+import dev.stationmaster.engine.contract.KeyOrderStatus.BlockedKey;
+import dev.stationmaster.engine.contract.KeyOrderStatus.State;
+import dev.stationmaster.engine.delivery.KeyLanes.Lane;
+import dev.stationmaster.engine.jsapi.AckSubject;
+import dev.stationmaster.engine.message.OrderKey;
+import dev.stationmaster.engine.partition.MessageHead;
+import dev.stationmaster.engine.partition.PartitionView;
+import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
+import dev.stationmaster.engine.partition.StoredMessage;
+import dev.stationmaster.engine.sequence.SequenceSet;
+import dev.stationmaster.engine.storage.DamagedRecordException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Delivers one message of each key at a time (docs/architecture.md#order-by-key). It reads ahead and sorts the
+/// unsettled
+/// messages into [KeyLanes]. Only the head of a lane is delivered, and [KeyReleases] says when the next one follows.
+/// Nothing here is replicated: a new leader builds the lanes from the pending messages. Confined to the group loop.
+final class KeyOrder implements DeliveryOrder, DeliveryState.Observer {
+    /// The work of one search, in messages. A large message counts for more.
+    private static final int SEARCH_WORK = 2_048;
+
+    private static final int READ_AHEAD_WORK = 32;
+    private static final int BYTES_PER_WORK = 4_096;
+
+    /// Messages that are ready before they are asked for, so that their deliveries need not wait for a record.
+    private static final int READY_MAX = 256;
+
+    private static final long PRUNE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final ConsumerDelivery consumer;
+    private final PartitionView partition;
+    private final DeliveryState state;
+    private final ConsumerView replicated;
+    private final WaitingMessages waiting;
+    private final OrderKey key;
+    private final KeyLanes lanes = new KeyLanes();
+    private final KeyReleases releases;
+
+    /// The heads that may be deliverable.
+    private final TreeSet<Long> ready = new TreeSet<>();
+
+    /// Messages from `scanFrom` on that the replicas may still count as pending, also if they are settled here.
+    private final SequenceSet unscanned = new SequenceSet();
+
+    /// The dead letters that were put into the lanes at the start.
+    private final SequenceSet inheritedHolds = new SequenceSet();
+
+    private long scanFrom = 1;
+    private long removalsPruned;
+    private boolean isSearching;
+    private boolean isDeliveryQueued;
+    private boolean isPruneScheduled;
+    private boolean isClosed;
+
+    KeyOrder(ConsumerDelivery consumer, ConsumerView replicated, WaitingMessages waiting, OrderKey key) {
+        this.consumer = consumer;
+        this.partition = consumer.partition;
+        this.state = consumer.state;
+        this.replicated = replicated;
+        this.waiting = waiting;
+        this.key = key;
+        this.releases = new KeyReleases(consumer, replicated, this::onHeadReleased);
+        replicated.heldKeys().forEach((sequence, heldKey) -> {
+            lanes.add(heldKey, sequence, consumer.context.ticker());
+            inheritedHolds.add(sequence);
+        });
+        replicated.forEachPending((sequence, _) -> unscanned.add(sequence));
+        state.sortPending();
+        state.addObserver(this);
+        consumer.context.execute(this::scanInherited);
+    }
+
+    /// Finds the messages that are in flight, even if no member asks for one.
+    private void scanInherited() {
+        if (!isClosed && !consumer.isRetired()) {
+            consumer.skippingLost(() -> {
+                int work = SEARCH_WORK;
+                while (!unscanned.isEmpty() && canScan()) {
+                    if (work <= 0) {
+                        consumer.context.execute(this::scanInherited);
+                        return;
+                    }
+                    work -= scanNext();
+                }
+            });
+            consumer.wake();
+        }
+    }
+
+    @Override
+    public @Nullable StoredMessage next() {
+        isSearching = false;
+        if (isStalled()) {
+            return null;
+        }
+        for (int work = SEARCH_WORK; work > 0; ) {
+            if (!ready.isEmpty()) {
+                StoredMessage message = loadReady(ready.first());
+                if (message != null) {
+                    readAhead();
+                    // A queue's limit may have removed it meanwhile.
+                    if (isDeliverable(message.sequence())) {
+                        return message;
+                    }
+                }
+                work--;
+            } else if (canScan()) {
+                work -= scanNext();
+            } else {
+                maybeSchedulePrune();
+                return null;
+            }
+        }
+        isSearching = true;
+        deliverSoon();
+        return null;
+    }
+
+    /// Messages that wait for a redelivery do not count: their predecessors could never be delivered.
+    private boolean isStalled() {
+        return consumer.isStalled() && state.inWork() >= consumer.config().maxAckPending();
+    }
+
+    private @Nullable StoredMessage loadReady(long sequence) {
+        StoredMessage message = isDeliverable(sequence) ? waiting.loadWaiting(sequence) : null;
+        if (message == null) {
+            ready.remove(sequence);
+            classifyHead(sequence);
+        }
+        return message;
+    }
+
+    private boolean isDeliverable(long head) {
+        return state.entry(head) == null ? waiting.contains(head) : state.isWaitingAgain(head);
+    }
+
+    private void readAhead() {
+        int wanted = waiting.isReclaimedAfterFailover() ? 0 : Math.min(READY_MAX, state.inWork());
+        try {
+            for (int work = READ_AHEAD_WORK; work > 0 && ready.size() <= wanted && canScan(); ) {
+                work -= scanNext();
+            }
+        } catch (DamagedRecordException _) {
+            // The search reports it, once the earlier messages are delivered.
+        }
+    }
+
+    private boolean canScan() {
+        return !lanes.isFull() && nextUnscanned() != 0;
+    }
+
+    private long nextUnscanned() {
+        return lowest(waiting.nextFrom(scanFrom), lowest(state.nextPending(scanFrom), unscanned.first()));
+    }
+
+    private static long lowest(long one, long other) {
+        return one == 0 || other == 0 ? Math.max(one, other) : Math.min(one, other);
+    }
+
+    /// Puts the next message into its lane.
+    ///
+    /// @return the work that it took
+    private int scanNext() {
+        long sequence = nextUnscanned();
+        boolean isWaiting = waiting.nextFrom(scanFrom) == sequence;
+        boolean isOpen = isWaiting || state.entry(sequence) != null;
+        StoredMessage message = isOpen ? read(sequence) : readSettled(sequence);
+        String found = message != null
+                ? key.of(message.subject(), message.headers(), message.payload())
+                : replicated.heldKeys().get(sequence);
+        scanFrom = sequence + 1;
+        unscanned.remove(sequence);
+        if (isWaiting) {
+            waiting.passOver(sequence, found != null && !lanes.has(found));
+        }
+        if (found == null) {
+            if (isOpen) {
+                // It is gone, and this forgets it.
+                waiting.loadWaiting(sequence);
+            }
+        } else if (!inheritedHolds.contains(sequence)) {
+            Lane lane = lanes.add(found, sequence, consumer.context.ticker());
+            if (lane.backlog() == 0) {
+                classifyHead(sequence);
+            } else {
+                releases.expedite(lane.head());
+            }
+        }
+        return message == null ? 1 : 1 + message.payload().length / BYTES_PER_WORK;
+    }
+
+    private @Nullable StoredMessage read(long sequence) {
+        if (key.source() == OrderKey.Source.FIELD) {
+            return partition.load(sequence);
+        }
+        MessageHead head = partition.loadHead(sequence, 0);
+        return head == null ? null : head.message();
+    }
+
+    /// Null unless a later leader could deliver it again.
+    private @Nullable StoredMessage readSettled(long sequence) {
+        try {
+            return replicated.needs(sequence) ? read(sequence) : null;
+        } catch (DamagedRecordException _) {
+            return null;
+        }
+    }
+
+    /// Decides what the head of a lane waits for. Does nothing for another message.
+    private void classifyHead(long sequence) {
+        Lane lane = lanes.withHead(sequence);
+        if (lane == null) {
+            return;
+        }
+        if (isDeliverable(sequence)) {
+            ready.add(sequence);
+        } else if (state.entry(sequence) == null) {
+            ready.remove(sequence);
+            releases.onSettled(sequence, lane.backlog() > 0 || lanes.isFull());
+        }
+    }
+
+    private void onHeadReleased(long sequence) {
+        Lane lane = lanes.withHead(sequence);
+        if (lane == null) {
+            return;
+        }
+        while (lanes.removeHead(lane, consumer.context.ticker())) {
+            if (!isGone(lane.head())) {
+                classifyHead(lane.head());
+                break;
+            }
+        }
+        deliverSoon();
+    }
+
+    private boolean isGone(long sequence) {
+        return !partition.has(sequence)
+                && state.entry(sequence) == null
+                && !replicated.heldKeys().containsKey(sequence);
+    }
+
+    /// Retention may remove the messages that fill the look-ahead.
+    private void maybeSchedulePrune() {
+        if (lanes.isFull() && !isPruneScheduled) {
+            isPruneScheduled = true;
+            consumer.context.schedule(PRUNE_NANOS, () -> {
+                isPruneScheduled = false;
+                if (!isClosed) {
+                    prune();
+                    consumer.deliver();
+                }
+            });
+        }
+    }
+
+    private void prune() {
+        if (removalsPruned != partition.removals().count()) {
+            removalsPruned = partition.removals().count();
+            lanes.removeIf(this::isGone);
+        }
+    }
+
+    private void deliverSoon() {
+        if (!isDeliveryQueued) {
+            isDeliveryQueued = true;
+            consumer.context.execute(() -> {
+                isDeliveryQueued = false;
+                consumer.deliver();
+            });
+        }
+    }
+
+    @Override
+    public void onDueAgain(long sequence) {
+        classifyHead(sequence);
+    }
+
+    @Override
+    public void onDelivered(long sequence) {
+        ready.remove(sequence);
+    }
+
+    @Override
+    public void onReleased(long sequence) {
+        if (sequence >= scanFrom) {
+            unscanned.add(sequence);
+        } else {
+            classifyHead(sequence);
+        }
+    }
+
+    @Override
+    public boolean hasCandidate() {
+        return !isStalled() && (!ready.isEmpty() || canScan());
+    }
+
+    @Override
+    public long available() {
+        return ready.size() + (canScan() ? Math.max(1, waiting.estimate() - lanes.backlog() - ready.size()) : 0);
+    }
+
+    @Override
+    public boolean isSearching() {
+        return isSearching && !consumer.isPaused();
+    }
+
+    /// A new leader must know of each delivery that may be in flight, and that its retry delay is over.
+    @Override
+    public boolean needsRecordFirst(long sequence) {
+        DeliveryState.Entry entry = state.entry(sequence);
+        return sequence > replicated.deliveredStreamSequence() || (entry != null && entry.delayedUntil > 0);
+    }
+
+    @Override
+    public AckReply onReply(AckSubject subject, AckReply reply) {
+        return releases.onReply(subject, reply);
+    }
+
+    @Override
+    public void onDeadLetterTaken(long sequence) {
+        releases.onDeadLetterTaken(sequence);
+    }
+
+    @Override
+    public KeyOrderStatus status() {
+        prune();
+        List<BlockedKey> blocked = lanes.all().stream()
+                .filter(lane -> lane.backlog() > 0 || stateOf(lane.head()) == State.DEAD_LETTER)
+                .sorted(Comparator.comparingInt(Lane::backlog).reversed().thenComparingLong(Lane::head))
+                .limit(KeyOrderStatus.BLOCKED_MAX)
+                .map(this::describe)
+                .toList();
+        return new KeyOrderStatus(
+                lanes.all().size(),
+                lanes.backlog(),
+                lanes.isFull(),
+                replicated.heldKeys().size(),
+                blocked);
+    }
+
+    private BlockedKey describe(Lane lane) {
+        DeliveryState.Entry entry = state.entry(lane.head());
+        long sinceNanos = consumer.context.leaderTimeNanos() - (consumer.context.ticker() - lane.headSinceTicks());
+        return new BlockedKey(
+                lane.key(),
+                lane.backlog(),
+                lane.head(),
+                stateOf(lane.head()),
+                entry == null ? 0 : entry.deliveries,
+                TimeUnit.NANOSECONDS.toMillis(sinceNanos));
+    }
+
+    private State stateOf(long head) {
+        if (replicated.heldKeys().containsKey(head)) {
+            return State.DEAD_LETTER;
+        }
+        if (isDeliverable(head)) {
+            return State.READY;
+        }
+        DeliveryState.Entry entry = state.entry(head);
+        return entry != null && entry.delayedUntil > 0 ? State.RETRYING : State.IN_FLIGHT;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        state.removeObserver(this);
+        releases.close();
+    }
+}
