@@ -10,6 +10,7 @@ import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationMessage;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.TopicAddress;
+import dev.stationmaster.engine.stationclient.TopicRights;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,12 +22,14 @@ final class BacklogSaver {
     private static final Logger LOG = LoggerFactory.getLogger(BacklogSaver.class);
 
     private final StationClient node;
+    private final StationServices stations;
     private final SessionRecords sessions;
     private final RecordTable table;
     private final RecordTable subscriptions;
 
     BacklogSaver(StationServices stations, SessionRecords sessions) {
         this.node = stations.openDetached("", ApplicationMessage.PROTOCOL, "mqtt-backlogs");
+        this.stations = stations;
         this.sessions = sessions;
         this.table = stations.table(SavedMessage.TABLE);
         this.subscriptions = stations.table(StoredSubscriptions.TABLE);
@@ -51,9 +54,12 @@ final class BacklogSaver {
         long start = Math.max(Math.max(after, floor), session.savedThrough(log.stationId(), log.number()));
         Copier copier = new Copier(name, session, start);
         Set<KeyFilter> keys = SourcePlan.defaultKeys(filters.cover());
+        TopicRights rights = rightsOf(session.user(), session.clientId());
         while (copier.through < last && !copier.isFull) {
             PartitionLog.Page page = log.read(copier.through, keys);
             List<SavedMessage> due = page.messages().stream()
+                    .filter(message ->
+                            rights.mayRead(message.station(), message.address().topic()))
                     .filter(message -> isDue(filters, name, log.stationId(), message, 1))
                     .map(message -> new SavedMessage(log.stationId(), message))
                     .toList();
@@ -72,6 +78,11 @@ final class BacklogSaver {
                 .anyMatch(group -> node.station(group.getValue())
                         .filter(station -> station.id() == group.getKey())
                         .isEmpty());
+    }
+
+    TopicRights rightsOf(String user, String clientId) {
+        return stations.openDetachedForTopics(user, ApplicationMessage.PROTOCOL, "mqtt-backlogs", clientId)
+                .topics();
     }
 
     /// How many more copies a session may have that has this many.

@@ -118,7 +118,9 @@ final class SavedBacklog {
 
     private boolean isAvailable(SavedMessage saved) {
         String station = saved.message().station();
-        return scope.client().mayRead(station)
+        return scope.client()
+                        .topics()
+                        .mayRead(station, saved.message().address().topic())
                 && (saved.isOfDefaultStation()
                         || scope.client()
                                 .station(station)

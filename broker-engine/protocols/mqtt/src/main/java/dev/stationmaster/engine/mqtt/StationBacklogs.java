@@ -15,6 +15,7 @@ import dev.stationmaster.engine.stationclient.StationMessage;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import dev.stationmaster.engine.stationclient.TopicAddress;
+import dev.stationmaster.engine.stationclient.TopicRights;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,7 +79,8 @@ final class StationBacklogs {
         List<ShareMember> members = new ArrayList<>(cleanMembers);
         for (StoredRecord stored : List.copyOf(view.all())) {
             SessionRecord session = SessionRecord.parse(stored);
-            if (session.presence().isExpired(System.currentTimeMillis()) || !mayRead(session.user(), station.name())) {
+            if (session.presence().isExpired(System.currentTimeMillis())
+                    || !rightsOf(session).mayReadSomeIn(station.name())) {
                 continue;
             }
             start(session.clientId(), () -> saveSession(stored.key(), session));
@@ -86,11 +88,11 @@ final class StationBacklogs {
             session.subscriptions().stream()
                     .filter(subscription -> subscription.filter().isShared()
                             && subscription.filter().concerns(station.name()))
-                    .forEach(subscription -> members.add(
-                            new ShareMember(stored.key(), session.id(), session.user(), kind, subscription)));
+                    .forEach(subscription -> members.add(new ShareMember(
+                            stored.key(), session.id(), session.user(), session.clientId(), kind, subscription)));
         }
         members.stream()
-                .filter(member -> mayRead(member.user(), station.name()))
+                .filter(member -> mayRead(member, station.name()))
                 .sorted(Comparator.comparing(ShareMember::kind))
                 .collect(Collectors.groupingBy(member -> member.subscription().filter()))
                 .forEach((filter, ofFilter) -> start(filter.text(), () -> saveShare(filter, ofFilter)));
@@ -114,9 +116,13 @@ final class StationBacklogs {
         }
     }
 
-    private boolean mayRead(String user, String stationName) {
-        return stations.openDetached(user, ApplicationMessage.PROTOCOL, "mqtt-deletion")
-                .mayRead(stationName);
+    private TopicRights rightsOf(SessionRecord session) {
+        return saver.rightsOf(session.user(), session.clientId());
+    }
+
+    private boolean mayRead(ShareMember member, String stationName) {
+        return saver.rightsOf(member.user(), member.clientId())
+                .mayReadAll(stationName, member.subscription().filter().pattern());
     }
 
     private static boolean isConnected(SessionRecord session) {
@@ -151,8 +157,10 @@ final class StationBacklogs {
         if (keys.isEmpty()) {
             return true;
         }
+        TopicRights rights = rightsOf(session);
         Predicate<StationMessage> isDue =
-                message -> BacklogSaver.isDue(filters, name, station.id(), message, isConnected(session) ? 0 : 1);
+                message -> rights.mayRead(station.name(), message.address().topic())
+                        && BacklogSaver.isDue(filters, name, station.id(), message, isConnected(session) ? 0 : 1);
         Backlog backlog = new Backlog(
                 name,
                 session.id(),
@@ -172,7 +180,7 @@ final class StationBacklogs {
     private boolean saveOlder(String name, SessionRecord session) {
         for (PartitionLog log : stations.partitionsOf(TopicAddress.DEFAULT_STATION)) {
             long after = Math.max(floorOf(log, name).orElse(0L), session.savedThrough(log.stationId(), log.number()));
-            if (mayRead(session.user(), TopicAddress.DEFAULT_STATION)
+            if (rightsOf(session).mayReadSomeIn(TopicAddress.DEFAULT_STATION)
                     && !log.read(after, List.of(KeyFilter.of(station.name() + "/#")))
                             .messages()
                             .isEmpty()
@@ -223,8 +231,8 @@ final class StationBacklogs {
     /// The group must be there for the first message that goes to the default station.
     private void declareDefaultGroup(TopicFilter filter, List<ShareMember> members) {
         node.station(TopicAddress.DEFAULT_STATION)
-                .filter(found -> !found.isAckBased()
-                        && members.stream().anyMatch(member -> mayRead(member.user(), found.name())))
+                .filter(found ->
+                        !found.isAckBased() && members.stream().anyMatch(member -> mayRead(member, found.name())))
                 .ifPresent(found -> {
                     List<KeyFilter> keys = List.copyOf(SourcePlan.defaultKeys(Set.of(filter.pattern())));
                     GroupSpec group = SessionSources.sharedGroup(
