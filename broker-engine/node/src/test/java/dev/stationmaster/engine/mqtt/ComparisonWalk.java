@@ -123,7 +123,8 @@ final class ComparisonWalk {
             device.disconnect(random.nextBoolean());
         } else if (choice < 18) {
             // Deleting a backlog is otherwise rare.
-            toggleStation(backlogs.stream().map(Backlog::station).sorted().findFirst().orElse(pick(roots)));
+            toggleStation(
+                    backlogs.stream().map(Backlog::station).sorted().findFirst().orElse(pick(roots)));
         } else {
             boolean retain = random.nextInt(3) == 0;
             boolean clears = retain && random.nextInt(4) == 0;
