@@ -135,7 +135,7 @@ final class MessageDispatcher {
     /// Continues with the copies of the station's messages.
     void onStationDeleted(long stationId) {
         outgoing.replaceReceipts(stationId, saved::receiptFor);
-        saved.restart();
+        saved.restart(stationId);
         wake();
     }
 

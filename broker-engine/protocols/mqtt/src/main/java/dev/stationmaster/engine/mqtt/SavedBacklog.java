@@ -25,6 +25,8 @@ final class SavedBacklog {
     private final Runnable onProgress;
     /// By station ID and partition: the highest sequence that the session's group has handed to this connection.
     private final Map<Long, Map<Integer, Long>> handedOver = new HashMap<>(0);
+    /// The stations whose messages in flight still have their group's receipts. Their copies must stay untouched.
+    private final Set<Long> delivering = new HashSet<>(0);
     /// The copies whose message this connection has sent, or has dealt with otherwise.
     private final Set<String> takenKeys = new HashSet<>(0);
     private final ArrayDeque<StoredRecord> page = new ArrayDeque<>(0);
@@ -49,6 +51,7 @@ final class SavedBacklog {
     /// @param sequences a live view, by partition, of what the session's group on the station has handed over
     void track(long stationId, Map<Integer, Long> sequences) {
         handedOver.put(stationId, sequences);
+        delivering.add(stationId);
     }
 
     /// Whether a message of this station can only be a copy from before this connection.
@@ -57,7 +60,8 @@ final class SavedBacklog {
     }
 
     /// Reads again, because the copies from a station count once it is deleted.
-    void restart() {
+    void restart(long deletedStationId) {
+        delivering.remove(deletedStationId);
         if (table().exists()) {
             page.clear();
             hasMorePages = true;
@@ -122,10 +126,11 @@ final class SavedBacklog {
                         .topics()
                         .mayRead(station, saved.message().address().topic())
                 && (saved.isOfDefaultStation()
-                        || scope.client()
-                                .station(station)
-                                .filter(now -> now.id() == saved.stationId())
-                                .isEmpty());
+                        || (!delivering.contains(saved.stationId())
+                                && scope.client()
+                                        .station(station)
+                                        .filter(now -> now.id() == saved.stationId())
+                                        .isEmpty()));
     }
 
     private boolean isDue(SavedMessage saved) {

@@ -137,13 +137,24 @@ final class SessionSources {
         for (Source source : plan.sources().values()) {
             Open present = open.get(source.key());
             if (present == null) {
-                changes.add(isCatchUp ? catchUp(source) : open(source, false, false));
+                changes.add(unlessDeleted(source.station(), isCatchUp ? catchUp(source) : open(source, false, false)));
             } else if (!present.source.keys().equals(source.keys())) {
-                changes.add(update(present, source));
+                changes.add(unlessDeleted(source.station(), update(present, source)));
             }
         }
         return CompletableFuture.allOf(changes.toArray(CompletableFuture<?>[]::new))
                 .thenRun(barrier::run);
+    }
+
+    /// A request that fails because its station was deleted in the meantime leads to a new plan instead.
+    CompletableFuture<Void> unlessDeleted(Station station, CompletableFuture<Void> request) {
+        return request.exceptionallyCompose(failure -> {
+            if (!isGone(station.id(), station.name())) {
+                return CompletableFuture.failedFuture(failure);
+            }
+            onLost.run();
+            return CompletableFuture.completedFuture(null);
+        });
     }
 
     private CompletableFuture<Void> catchUp(Source source) {
@@ -264,9 +275,6 @@ final class SessionSources {
                         onOpened(opened, isHeld);
                     });
         }
-        if (!source.isShared()) {
-            dispatcher.saved().track(source.station().id(), opened.delivered);
-        }
         GroupSpec group = groupOf(source, fromStart);
         return client.admin()
                 .declareGroup(station, group)
@@ -278,6 +286,9 @@ final class SessionSources {
                 })
                 .thenAccept(member -> {
                     opened.member = member;
+                    if (!source.isShared()) {
+                        dispatcher.saved().track(source.station().id(), opened.delivered);
+                    }
                     onOpened(opened, isHeld);
                 });
     }

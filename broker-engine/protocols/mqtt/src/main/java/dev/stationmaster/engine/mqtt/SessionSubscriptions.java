@@ -265,7 +265,9 @@ final class SessionSubscriptions {
         return CompletableFuture.allOf(filters.stream()
                 .flatMap(filter -> plan.stationsOf(filter).stream())
                 .distinct()
-                .map(station -> client.lastSequences(station.name()).thenAccept(last -> result.put(station.id(), last)))
+                .map(station -> sources.unlessDeleted(
+                        station,
+                        client.lastSequences(station.name()).thenAccept(last -> result.put(station.id(), last))))
                 .toArray(CompletableFuture<?>[]::new));
     }
 
