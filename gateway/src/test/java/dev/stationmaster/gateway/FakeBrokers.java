@@ -520,7 +520,9 @@ public final class FakeBrokers implements Brokers {
             if (name.equals("NAMES")) {
                 return Map.of("total", 0, "streams", List.of());
             }
-            if (name.startsWith("KV_") || name.startsWith("OBJ_")) {
+            if (name.startsWith("KV_")
+                    || name.startsWith("OBJ_")
+                    || (name.startsWith("$SM_") && !streams.containsKey(name))) {
                 return Map.of("error", Map.of("code", 404, "err_code", 10059, "description", "stream not found"));
             }
             Stream stream = streams.get(name);

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// @param groups the groups that will not receive messages which they have not acknowledged; at most
 ///     [#GROUPS_MAX], the most affected first
 /// @param moreGroups how many more groups are affected
+/// @param retained at most this many retained MQTT messages are deleted
+/// @param mqttBacklogKept up to this many of the messages in `groups` are kept for each MQTT session and shared
+///     subscription; 0 if none are
 public record MessageLoss(
         String station,
         long deleted,
@@ -19,7 +22,9 @@ public record MessageLoss(
         long schedules,
         @Nullable Long deadLetters,
         List<Group> groups,
-        int moreGroups) {
+        int moreGroups,
+        long retained,
+        int mqttBacklogKept) {
     public static final int GROUPS_MAX = 20;
 
     public record Group(String group, long unacknowledged) {}
@@ -28,10 +33,28 @@ public record MessageLoss(
         groups = List.copyOf(groups);
     }
 
+    /// For an action that does not concern MQTT.
+    public MessageLoss(
+            String station,
+            long deleted,
+            boolean isExact,
+            long schedules,
+            @Nullable Long deadLetters,
+            List<Group> groups,
+            int moreGroups) {
+        this(station, deleted, isExact, schedules, deadLetters, groups, moreGroups, 0, 0);
+    }
+
+    public MessageLoss withMqtt(long retainedMessages, int backlogKept) {
+        return new MessageLoss(
+                station, deleted, isExact, schedules, deadLetters, groups, moreGroups, retainedMessages, backlogKept);
+    }
+
     /// Whether the action is known to cost nothing.
     public boolean losesNothing() {
         return deleted == 0
                 && schedules == 0
+                && retained == 0
                 && deadLetters != null
                 && deadLetters == 0
                 && groups.isEmpty()
@@ -41,6 +64,14 @@ public record MessageLoss(
     /// For a caller who may change the station, but not see its groups.
     public MessageLoss withoutGroupNames() {
         return new MessageLoss(
-                station, deleted, isExact, schedules, deadLetters, List.of(), groups.size() + moreGroups);
+                station,
+                deleted,
+                isExact,
+                schedules,
+                deadLetters,
+                List.of(),
+                groups.size() + moreGroups,
+                retained,
+                mqttBacklogKept);
     }
 }

@@ -49,7 +49,7 @@ public final class LossPreviews {
         } catch (MetadataException _) {
             tally.setDeadLetters(null);
         }
-        return tally.total();
+        return new TopicLoss(link, station).addTo(tally.total(), tally.hasMqttBacklog());
     }
 
     private LossTally everything(StationsReply.Station station) {
@@ -58,8 +58,12 @@ public final class LossPreviews {
             PartitionContents stored = PartitionContents.read(link, station, partition);
             tally.addDeleted(stored.messages());
             tally.addSchedules(stored.schedules());
-            stored.backlogs(link, station)
-                    .forEach(backlog -> tally.addUnacknowledged(backlog.group(), backlog.messages()));
+            for (Backlog backlog : stored.backlogs(link, station)) {
+                tally.addUnacknowledged(backlog.group(), backlog.messages());
+                if (backlog.isOfMqtt() && backlog.messages() > 0 && !stored.isInterestBased()) {
+                    tally.markMqttBacklog();
+                }
+            }
         }
         return tally;
     }
@@ -219,7 +223,8 @@ public final class LossPreviews {
                         backlog.consumer(),
                         Math.max(0, backlog.messages() - move.skipped() + move.again()),
                         move.next() - 1,
-                        backlog.isContiguous());
+                        backlog.isContiguous(),
+                        backlog.isOfMqtt());
     }
 
     /// Adds the messages that no remaining backlog contains. If backlogs have gaps, that is an upper bound.

@@ -12,6 +12,7 @@ final class LossTally {
     private final Map<String, Long> groups = new TreeMap<>();
     private long deleted;
     private boolean isExact = true;
+    private boolean hasMqttBacklog;
     private long schedules;
     private @Nullable Long deadLetters = 0L;
 
@@ -25,6 +26,14 @@ final class LossTally {
 
     void markEstimated() {
         isExact = false;
+    }
+
+    void markMqttBacklog() {
+        hasMqttBacklog = true;
+    }
+
+    boolean hasMqttBacklog() {
+        return hasMqttBacklog;
     }
 
     void addSchedules(long count) {

@@ -29,7 +29,7 @@ record PartitionContents(
     /// What one consumer has not acknowledged.
     ///
     /// @param isContiguous whether these are simply the newest messages of the partition
-    record Backlog(String consumer, long messages, long ackFloor, boolean isContiguous) {
+    record Backlog(String consumer, long messages, long ackFloor, boolean isContiguous, boolean isOfMqtt) {
         String group() {
             return consumer.replace('#', '.');
         }
@@ -94,7 +94,8 @@ record PartitionContents(
                 info.path("name").asString(""),
                 inFlight + info.path("num_pending").asLong(0),
                 info.at("/ack_floor/stream_seq").asLong(0),
-                inFlight == 0 && ConsumerFilters.of(info, partition).isEmpty());
+                inFlight == 0 && ConsumerFilters.of(info, partition).isEmpty(),
+                info.at("/config/metadata/stationmaster.kept").asString("").equals("mqtt"));
     }
 
     private static JsonNode call(

@@ -24,13 +24,15 @@ public final class LossText {
         return lines;
     }
 
-    /// The affected groups, schedules and dead letters.
+    /// The affected groups, retained messages, schedules and dead letters.
     public static List<String> details(MessageLoss loss) {
         List<String> lines = new ArrayList<>();
         for (MessageLoss.Group group : loss.groups()) {
             lines.add(t("loss.group", group.unacknowledged(), Figures.count(group.unacknowledged()), group.group()));
         }
         addIfAny(lines, loss.groups().isEmpty() ? "loss.groups.unnamed" : "loss.groups.more", loss.moreGroups());
+        addIfAny(lines, "loss.mqtt-kept", loss.mqttBacklogKept());
+        addIfAny(lines, "loss.retained", loss.retained());
         addIfAny(lines, "loss.schedules", loss.schedules());
         Long deadLetters = loss.deadLetters();
         if (deadLetters == null) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.engine.mqtt.MqttTestClient;
 import io.nats.client.Connection;
 import io.nats.client.ConsumerContext;
 import io.nats.client.Nats;
@@ -116,6 +117,38 @@ class MessageLossTest {
                         .propertyNames())
                 .contains("settings", "loss");
         succeed("station rm loss-topics --yes");
+    }
+
+    @Test
+    void deletingAStationAnnouncesWhatHappensToItsTopics() throws Exception {
+        succeed("station create loss-doors");
+        try (MqttTestClient device = new MqttTestClient(cluster.protocolPort(1, "mqtt"))) {
+            connectMqtt(device, "loss-door", 600);
+            device.subscribe("loss-doors/front", 1);
+        }
+        try (MqttTestClient control = new MqttTestClient(cluster.protocolPort(1, "mqtt"))) {
+            connectMqtt(control, "", 0);
+            control.publish(
+                    MqttTestClient.message("loss-doors/front", "lock", 1).retained(true));
+        }
+
+        assertThat(succeed("station rm loss-doors --dry-run"))
+                .contains("Up to 1 retained MQTT message is deleted.")
+                .anyMatch(line -> line.startsWith("MQTT sessions and shared subscriptions keep up to 1"));
+        succeed("station rm loss-doors --yes");
+
+        try (MqttTestClient device = new MqttTestClient(cluster.protocolPort(1, "mqtt"))) {
+            connectMqtt(device, "loss-door", 1);
+            assertThat(device.take(1)).containsExactly("lock");
+        }
+    }
+
+    private static void connectMqtt(MqttTestClient client, String id, int expirySeconds) throws IOException {
+        int sessionExpiry = 0x11;
+        client.connect(MqttTestClient.v5(id)
+                .password("memphis".getBytes(UTF_8))
+                .cleanSession(expirySeconds == 0)
+                .properties(MqttTestClient.numbers(sessionExpiry, expirySeconds)));
     }
 
     private void produce(String station, int count) {

@@ -48,6 +48,10 @@ record BulkLoss(List<Outcome<MessageLoss>> previews) {
             String atLeast = sum(MessageLoss::moreGroups) > 0 ? "≥ " : "";
             lines.add(t("bulk.loss.groups", groups, atLeast + Figures.count(sum(BulkLoss::unacknowledged))));
         }
+        long retained = sum(MessageLoss::retained);
+        if (retained > 0) {
+            lines.add(t("loss.retained", retained, Figures.count(retained)));
+        }
         long schedules = sum(MessageLoss::schedules);
         if (schedules > 0) {
             lines.add(t("loss.schedules", schedules, Figures.count(schedules)));

@@ -1,0 +1,54 @@
+package dev.stationmaster.gateway.station;
+
+import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.message.TopicKeys;
+import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.contract.MessageLoss;
+import java.time.Duration;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/// What the deletion of a station means for the MQTT topics that flow into it.
+record TopicLoss(BrokerLink link, StationsReply.Station station) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final String DEFAULT_STATION = "mqtt";
+    private static final String RETAINED_STREAM = StationsReply.INTERNAL_STREAM + "mqtt_retained";
+    private static final String RETAINED_SUBJECTS = "$SM.RECORDS.mqtt_retained";
+    /// From this level on, the nodes copy a session's backlog, up to the limit that docs/mqtt.md lists.
+    private static final int COPIES_FEATURE_LEVEL = 6;
+
+    private static final int SESSION_COPIES_MAX = 1000;
+
+    /// @param hasBacklog whether a group of an MQTT session or shared subscription has unacknowledged messages
+    MessageLoss addTo(MessageLoss loss, boolean hasBacklog) {
+        if (station.name().equals(DEFAULT_STATION) || StationsReply.isStream(station.name())) {
+            return loss;
+        }
+        long retained = TopicKeys.patterns(RETAINED_SUBJECTS, station.name() + "/#").stream()
+                .mapToLong(this::countRetained)
+                .sum();
+        return loss.withMqtt(retained, hasBacklog && copiesBacklogs() ? SESSION_COPIES_MAX : 0);
+    }
+
+    /// Includes the topics that were just cleared, and those whose message is older than the station.
+    private long countRetained(String pattern) {
+        // The offset leaves out the list of subjects.
+        byte[] request = Json.bytes(Map.of("subjects_filter", pattern, "offset", Integer.MAX_VALUE));
+        JsonNode info =
+                Json.mapper().readTree(link.request("$JS.API.STREAM.INFO." + RETAINED_STREAM, request, TIMEOUT));
+        JsonNode error = info.path("error");
+        if (error.isObject() && error.path("code").asInt(0) != 404) {
+            throw StationAdmin.refused(station.name(), error);
+        }
+        return info.path("total").asLong(0);
+    }
+
+    private boolean copiesBacklogs() {
+        return Json.mapper()
+                .readTree(link.request("$SM.API.CLUSTER", new byte[0], TIMEOUT))
+                .findValues("featureLevel")
+                .stream()
+                .anyMatch(level -> level.asInt(0) >= COPIES_FEATURE_LEVEL);
+    }
+}
