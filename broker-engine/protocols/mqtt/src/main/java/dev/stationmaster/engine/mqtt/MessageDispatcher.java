@@ -64,7 +64,7 @@ final class MessageDispatcher {
         this.connectedNanos = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
         this.scope = scope;
         this.outgoing = new OutgoingPublishes(scope, qos2, receiveMaximum, this::wake);
-        this.retained = new RetainedReplay(scope, this::wake);
+        this.retained = new RetainedReplay(scope, subscriptions, this::wake);
         this.statistics = new StatisticsFeed(scope, this::wake);
         this.receiveMaximum = receiveMaximum;
     }
@@ -96,7 +96,7 @@ final class MessageDispatcher {
     /// Call once the stored subscriptions are indexed.
     void resume() {
         outgoing.resume();
-        retained.resume(subscriptions, qos2.resume().retained(), outgoing.toResend());
+        retained.resume(qos2.resume().retained(), outgoing.toResend());
         isReplayRecorded = retained.isActive();
         wake();
     }

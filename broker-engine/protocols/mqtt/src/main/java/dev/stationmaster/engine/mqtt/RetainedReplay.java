@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -29,12 +30,21 @@ final class RetainedReplay {
     /// How many filters have a page read ahead.
     private static final int READS_MAX = 32;
 
+    /// The leader tests every topic for a filter with wildcards, so this many of them share one read.
+    private static final int SHARED_READ_FILTERS_MIN = 64;
+    /// About as many records cost what one more read does. It decides whether filters without wildcards share too.
+    private static final int RECORDS_PER_READ = 10;
+
     private final RetainedMessages retained;
+    private final SubscriptionIndex subscriptions;
     private final SessionScope scope;
     private final Runnable onProgress;
 
     /// By filter, in order.
     private final Map<TopicFilter, Pass> passes = new LinkedHashMap<>();
+
+    /// The passes with records from a shared read. They go first, so that only one page is in memory.
+    private final ArrayDeque<Pass> sharing = new ArrayDeque<>(0);
 
     private final Map<TopicFilter, Future<?>> secondPasses = new HashMap<>();
 
@@ -42,6 +52,7 @@ final class RetainedReplay {
 
     private static final class Pass {
         final MqttSubscription subscription;
+        final boolean hasWildcard;
         final boolean isSecond;
 
         /// A later record is skipped if its message reaches the subscription anyway.
@@ -64,11 +75,17 @@ final class RetainedReplay {
             this.subscription = subscription;
             this.isSecond = isSecond;
             this.through = through;
+            this.hasWildcard = !TopicNames.isName(subscription.filter().pattern());
+        }
+
+        boolean needsPage() {
+            return !isReading && !isLastPage && page.isEmpty();
         }
     }
 
     /// @param onProgress runs when [#poll] should be called again
-    RetainedReplay(SessionScope scope, Runnable onProgress) {
+    RetainedReplay(SessionScope scope, SubscriptionIndex subscriptions, Runnable onProgress) {
+        this.subscriptions = subscriptions;
         this.retained = scope.services().retained();
         this.scope = scope;
         this.onProgress = onProgress;
@@ -83,7 +100,7 @@ final class RetainedReplay {
     /// Continues what the previous connection left unfinished.
     ///
     /// @param unfinished as [#unfinished] returned it
-    void resume(SubscriptionIndex subscriptions, Map<String, Long> unfinished, Stream<MessagePosition> toResend) {
+    void resume(Map<String, Long> unfinished, Stream<MessagePosition> toResend) {
         Map<String, Set<Long>> revisions = new LinkedHashMap<>();
         toResend.filter(MessagePosition::inRetained)
                 .forEach(at -> revisions
@@ -128,7 +145,7 @@ final class RetainedReplay {
     @Nullable
     Match poll() {
         while (!passes.isEmpty()) {
-            Pass pass = passes.values().iterator().next();
+            Pass pass = nextPass();
             StoredRecord next = pass.page.pollFirst();
             if (next != null) {
                 ApplicationMessage message = deliverable(pass, next);
@@ -147,24 +164,71 @@ final class RetainedReplay {
         return null;
     }
 
+    private Pass nextPass() {
+        for (Pass pass = sharing.peekFirst(); pass != null; pass = sharing.peekFirst()) {
+            if (!pass.page.isEmpty() && pass.equals(passes.get(pass.subscription.filter()))) {
+                return pass;
+            }
+            sharing.removeFirst();
+        }
+        return passes.values().iterator().next();
+    }
+
     private void read(Pass pass) {
-        if (pass.isReading || pass.isLastPage || !pass.page.isEmpty()) {
+        if (!pass.needsPage()) {
             return;
         }
-        pass.isReading = true;
-        scope.client()
-                .onExecutor(retained.page(pass.subscription.filter(), pass.through))
-                .whenComplete((page, failure) -> {
-                    if (failure != null) {
-                        scope.connection().fail(failure);
-                        return;
-                    }
-                    pass.isReading = false;
-                    pass.page.addAll(page.records());
-                    pass.through = page.through();
-                    pass.isLastPage = page.isLast();
-                    onProgress.run();
-                });
+        List<Pass> readers = readersWith(pass);
+        readers.forEach(reader -> reader.isReading = true);
+        TopicFilter filter = readers.stream()
+                .map(reader -> reader.subscription.filter())
+                .reduce(TopicFilter::widenedTo)
+                .orElseThrow();
+        scope.client().onExecutor(retained.page(filter, pass.through)).whenComplete((page, failure) -> {
+            if (failure != null) {
+                scope.connection().fail(failure);
+                return;
+            }
+            if (readers.size() == 1) {
+                pass.page.addAll(page.records());
+            } else {
+                distribute(page.records(), Set.copyOf(readers));
+            }
+            for (Pass reader : readers) {
+                reader.isReading = false;
+                reader.through = page.through();
+                reader.isLastPage = page.isLast();
+            }
+            onProgress.run();
+        });
+    }
+
+    /// The passes that share its next read, which then returns all topics with their common first levels.
+    private List<Pass> readersWith(Pass pass) {
+        if (passes.size() < SHARED_READ_FILTERS_MIN) {
+            return List.of(pass);
+        }
+        boolean includesNames = (long) passes.size() * RECORDS_PER_READ >= retained.count();
+        if (!pass.hasWildcard && !includesNames) {
+            return List.of(pass);
+        }
+        List<Pass> alike = passes.values().stream()
+                .filter(other ->
+                        (other.hasWildcard || includesNames) && other.needsPage() && other.through == pass.through)
+                .toList();
+        return alike.size() >= SHARED_READ_FILTERS_MIN ? alike : List.of(pass);
+    }
+
+    private void distribute(List<StoredRecord> records, Set<Pass> readers) {
+        for (StoredRecord record : records) {
+            for (MqttSubscription subscription : subscriptions.matching(record.key())) {
+                Pass pass = passes.get(subscription.filter());
+                if (pass != null && readers.contains(pass)) {
+                    pass.page.addLast(record);
+                    sharing.addLast(pass);
+                }
+            }
+        }
     }
 
     private void finish(Pass pass) {

@@ -76,6 +76,17 @@ record TopicFilter(String shareName, String pattern) {
         return pattern.equals("#") ? KeyFilter.ALL : KeyFilter.WITHOUT_KEY;
     }
 
+    /// A filter that matches what either does: their common first levels, followed by `#`.
+    TopicFilter widenedTo(TopicFilter other) {
+        int common = 0;
+        for (int end = pattern.indexOf('/');
+                end >= 0 && pattern.regionMatches(0, other.pattern, 0, end + 1);
+                end = pattern.indexOf('/', common)) {
+            common = end + 1;
+        }
+        return new TopicFilter("", pattern.substring(0, common) + "#");
+    }
+
     boolean matches(String topic) {
         if (topic.startsWith("$") && beginsWithWildcard()) {
             return false;

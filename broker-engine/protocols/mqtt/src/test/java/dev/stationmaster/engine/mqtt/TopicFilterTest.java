@@ -12,6 +12,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicFilterTest {
+
+    @ParameterizedTest
+    @CsvSource({"a/b/+, a/b/c/d, a/b/#", "a/b, a/bc, a/#", "a/+/x, a/+/y, a/+/#", "a/#, a, #", "+/x, a/x, #"})
+    void widensToTheCommonLevels(String one, String other, String expected) {
+        assertThat(TopicFilter.parse(one).widenedTo(TopicFilter.parse(other)).pattern())
+                .isEqualTo(expected);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "a/b, a/b, true",
