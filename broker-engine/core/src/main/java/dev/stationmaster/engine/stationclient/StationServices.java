@@ -32,6 +32,7 @@ public final class StationServices implements AutoCloseable {
     /// From this level on, every node serves watches and page reads, and counts topic keys as a group's messages.
     public static final int FEATURE_LEVEL = 5;
 
+    private static final int QUEUES_WITHOUT_TOPICS_LEVEL = 6;
     private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
     private static final Duration LOST_NODE_GRACE = Duration.ofSeconds(5);
     private static final long STATIONS_POLL_MILLIS = 100;
@@ -56,6 +57,7 @@ public final class StationServices implements AutoCloseable {
     // Confined to the thread.
     private final Map<Long, PartitionTail> tails = new HashMap<>();
     private long directoryVersion;
+    private int featureLevel;
     private List<Long> stationIds = List.of();
 
     public StationServices(StationBackend backend) {
@@ -90,9 +92,11 @@ public final class StationServices implements AutoCloseable {
         return router == null ? DONE : router;
     }
 
-    /// Whether topics flow into the station. Until [#queuesKnown], none flow into an ack-based one.
+    /// Whether topics flow into the station. Until [#queuesKnown], none flow into an ack-based one. Nodes of an
+    /// earlier release store topics in a queue's station, and all nodes must agree on where a topic is.
     boolean takesTopics(StationRef station) {
-        CompletableFuture<TopicRouter> router = Station.isAckBased(station) ? anyRouter() : null;
+        CompletableFuture<TopicRouter> router =
+                Station.isAckBased(station) && hasFeatureLevel(QUEUES_WITHOUT_TOPICS_LEVEL) ? anyRouter() : null;
         return router == null
                 || (router.state() == Future.State.SUCCESS
                         && !router.resultNow().isQueue(Station.of(station)));
@@ -180,10 +184,6 @@ public final class StationServices implements AutoCloseable {
         return backend.groups().memory().status().limitBytes();
     }
 
-    public long heapBytesUsed() {
-        return backend.groups().memory().status().usedBytes();
-    }
-
     /// Lets the queues of all nodes send their evicted messages to this one. Call it once.
     public void serveEvictions(EvictedMessages.Handler handler) {
         EvictedMessages.serve(backend, thread, handler);
@@ -265,10 +265,12 @@ public final class StationServices implements AutoCloseable {
 
     private void pollStations() {
         long version = backend.directory().version();
-        if (version != directoryVersion
+        int level = backend.groups().features().current();
+        if ((version != directoryVersion || level != featureLevel)
                 && !stationWatchers.isEmpty()
                 && queuesKnown().isDone()) {
             directoryVersion = version;
+            featureLevel = level;
             List<Long> ids = backend.directory().stations().stream()
                     .filter(this::takesTopics)
                     .map(StationRef::id)

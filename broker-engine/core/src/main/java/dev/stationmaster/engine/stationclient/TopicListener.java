@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /// Receives a station's matching messages without a group, in each partition's order and without gaps, also across
 /// leader changes. It normally shares the node's [PartitionTail]. When its buffer is full it falls behind, and reads
@@ -38,6 +39,8 @@ public final class TopicListener {
     private final ArrayDeque<Cursor> behind = new ArrayDeque<>(1);
 
     private boolean isCatchingUp;
+    /// Set on the client's executor.
+    private volatile @Nullable Runnable onOvertaken;
 
     // Guarded by `this`.
     private final ArrayDeque<StationMessage> buffer = new ArrayDeque<>(1);
@@ -52,6 +55,8 @@ public final class TopicListener {
         List<String> filters;
         private long next;
         private boolean isLive;
+        /// The sequence of the last matching message that it has seen, unless that expires; otherwise 0.
+        private long anchor;
 
         Cursor(StreamRef partition, List<String> filters, long next) {
             this.partition = partition;
@@ -64,10 +69,12 @@ public final class TopicListener {
                 return;
             }
             if (hasRoom()) {
+                anchor = 0;
                 next = message.sequence() + 1;
                 add(this, message);
             } else {
                 next = message.sequence();
+                anchorAt(this, message);
                 fallBehind(this);
             }
         }
@@ -105,6 +112,12 @@ public final class TopicListener {
                 services.attach(cursor, cursor.next - 1);
             }
         });
+    }
+
+    /// Sets what runs on the client's executor when the station has removed messages up to the position of a listener
+    /// that is behind, which has then probably missed some. It runs before any later message is returned.
+    public void onOvertaken(Runnable action) {
+        onOvertaken = action;
     }
 
     /// The next message. After an empty result, `onAvailable` runs when there is one.
@@ -202,6 +215,7 @@ public final class TopicListener {
         List<String> filters = cursor.filters;
         services.reader()
                 .read(cursor.partition.id(), new ReadRequest(cursor.next, filters, bytes, 0))
+                .thenComposeAsync(page -> checkAnchor(cursor, page).thenApply(_ -> page), services.executor())
                 .whenCompleteAsync(
                         (page, failure) -> {
                             isCatchingUp = false;
@@ -217,7 +231,36 @@ public final class TopicListener {
                         services.executor());
     }
 
+    /// A filtered page does not show a gap. But the oldest messages go first, so there is none while the anchor exists.
+    private CompletableFuture<Void> checkAnchor(Cursor cursor, ReadPage page) {
+        Runnable action = onOvertaken;
+        long anchor = cursor.anchor;
+        if (action == null || anchor == 0 || startsAt(page, cursor.next)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return services.reader()
+                .read(cursor.partition.id(), new ReadRequest(anchor, List.of(), 1, 0))
+                .thenCompose(probe -> startsAt(probe, anchor) || probe.through() < anchor
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.runAsync(action, client.executor()));
+    }
+
+    private static boolean startsAt(ReadPage page, long sequence) {
+        return !page.messages().isEmpty() && page.messages().getFirst().sequence() == sequence;
+    }
+
+    private void anchorAt(Cursor cursor, StoredMessage message) {
+        boolean expires =
+                StationClient.messageOf(station, cursor.partition, message).expiresAtMillis() != 0;
+        cursor.anchor = expires ? 0 : message.sequence();
+    }
+
     private void onPage(Cursor cursor, ReadPage page) {
+        if (page.messages().isEmpty()) {
+            cursor.anchor = 0;
+        } else {
+            anchorAt(cursor, page.messages().getLast());
+        }
         page.messages().forEach(message -> add(cursor, message));
         cursor.next = page.through() + 1;
         place(cursor);

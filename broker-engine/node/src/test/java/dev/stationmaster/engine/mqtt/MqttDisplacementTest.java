@@ -140,7 +140,7 @@ class MqttDisplacementTest extends MqttClusterSupport {
         // Without sessions, it needs nothing that would save them.
         SessionIndex none = new SessionIndex(null);
 
-        new DefaultStationSweeper(stations, none, null).sweep(60);
+        new DefaultStationSweeper(stations, none, null).sweep(60 * TopicHeapCost.USUAL_BYTES);
 
         assertThat(log.usage().topics()).isBetween(40L, 60L);
         assertThat(cluster.nats()

@@ -99,6 +99,21 @@ class MqttStoredFormatsTest {
     }
 
     @Test
+    void aSavedMessageOfADeletedStation() {
+        byte[] value = HexFormat.of()
+                .parseHex("02" + "0000000000000004" + "00000001" + "0000000000000008" + "0000000000000009"
+                        + "0000000173" + "0000000a" + "2473686172652f672f23" + "0000000161" + "0000000168" + "6869");
+
+        SavedMessage saved = SavedMessage.parse(new StoredRecord("k", 1, value));
+
+        assertThat(saved)
+                .usingRecursiveComparison()
+                .isEqualTo(new SavedMessage(
+                        4, new StationMessage("s", 1, 8, 9, "a", bytes("h"), bytes("hi")), "$share/g/#"));
+        assertThat(saved.toBytes()).isEqualTo(value);
+    }
+
+    @Test
     void aLaterVersionIsRefused() {
         assertThatThrownBy(() -> SessionRecord.parse(new StoredRecord("k", 1, bytes("{\"version\":2}"))))
                 .hasMessage("record k has version 2, but this node reads 1");

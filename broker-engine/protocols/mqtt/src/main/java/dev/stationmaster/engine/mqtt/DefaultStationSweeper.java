@@ -21,15 +21,10 @@ final class DefaultStationSweeper {
     private static final Logger LOG = LoggerFactory.getLogger(DefaultStationSweeper.class);
     private static final int CONCURRENCY = 32;
 
-    /// About twice what a topic costs, so that topics get half of the heap of streams.
-    private static final long HEAP_BYTES_PER_TOPIC = 300;
-
-    /// The limit while the heap is nearly used up, as with very long topics.
-    private static final long TOPICS_UNDER_PRESSURE = 100_000;
-
     private final StationServices stations;
     private final SessionIndex index;
     private final BacklogSaver saver;
+    private final TopicHeapCost topicCost = new TopicHeapCost();
     private final Semaphore slots = new Semaphore(CONCURRENCY);
     private final AtomicBoolean isRunning = new AtomicBoolean();
     private final Set<String> inProgress = ConcurrentHashMap.newKeySet();
@@ -56,7 +51,7 @@ final class DefaultStationSweeper {
     /// Does not block.
     void sweep() {
         if (stations.hasFeatureLevel(MqttLimits.FEATURE_LEVEL) && isRunning.compareAndSet(false, true)) {
-            BlockingCalls.run(() -> sweep(topicsMax())).whenComplete((_, failure) -> {
+            BlockingCalls.run(() -> sweep(stations.heapBytesMax() / 2)).whenComplete((_, failure) -> {
                 isRunning.set(false);
                 if (failure != null) {
                     LOG.debug(
@@ -67,14 +62,10 @@ final class DefaultStationSweeper {
         }
     }
 
-    private long topicsMax() {
-        long usual = stations.heapBytesMax() / HEAP_BYTES_PER_TOPIC;
-        boolean isShort = stations.heapBytesUsed() > stations.heapBytesMax() / 5 * 4;
-        return isShort ? Math.min(usual, TOPICS_UNDER_PRESSURE) : usual;
-    }
-
     /// Blocks.
-    void sweep(long topicsMax) {
+    ///
+    /// @param heapBytesMax for the station's own topics, whatever other stations use
+    void sweep(long heapBytesMax) {
         progress.keySet().removeIf(backlog -> {
             SessionIndex.Summary summary = index.summaries().get(backlog.session());
             return summary == null || !summary.presence().connection().equals(backlog.connection());
@@ -82,7 +73,8 @@ final class DefaultStationSweeper {
         List<PartitionLog> partitions = stations.partitionsOf(TopicAddress.DEFAULT_STATION);
         for (PartitionLog log : partitions) {
             PartitionLog.Usage usage = log.usage();
-            double topicFill = (double) usage.topics() * partitions.size() / topicsMax;
+            long topicsMax = heapBytesMax / partitions.size() / topicCost.bytesPerTopic(log, usage);
+            double topicFill = (double) usage.topics() / topicsMax;
             if (Math.max(usage.fill(), topicFill) < 0.5) {
                 continue;
             }
@@ -100,7 +92,7 @@ final class DefaultStationSweeper {
                                 + " reuse topics, or raise --node-memory",
                         log.removeTopicsBelow(middle),
                         usage.topics(),
-                        topicsMax / partitions.size());
+                        topicsMax);
                 trimmedBelow.put(partition, middle);
             }
         }

@@ -82,6 +82,7 @@ final class IncomingPublishes {
         connection.counters().onMessageReceived(entry.bytes);
         scope.services().statistics().received().onPublish(message.payload().length);
         String problem = TopicNames.problem(message.topic());
+        problem = problem.isEmpty() ? TopicNames.upgradeProblem(scope.services().stations(), message.topic()) : problem;
         if (!problem.isEmpty()) {
             refuse(entry, ReasonCode.TOPIC_NAME_INVALID, problem);
         } else if (TopicNames.isReserved(message.topic())) {

@@ -25,13 +25,13 @@ final class MqttLimits {
     static final int SESSION_PARTITIONS = 256;
     static final int PERSISTENT_SESSIONS = 10_000;
 
-    /// All session records together, which every node keeps in memory.
+    /// All session records together, which every node keeps in memory, and their pages of subscriptions.
     static final long SESSION_RECORDS_BYTES = 64L << 20;
 
     static final long SESSION_EXPIRY_SECONDS = TimeUnit.DAYS.toSeconds(14);
     static final int RETAINED_MESSAGES = 100_000;
 
-    // The copies of offline sessions' messages.
+    // The copies of messages that sessions have not received.
     static final int SESSION_SAVED_MESSAGES = 1000;
     static final int SAVED_MESSAGES = 100_000;
     static final long SAVED_BYTES = 1L << 30;

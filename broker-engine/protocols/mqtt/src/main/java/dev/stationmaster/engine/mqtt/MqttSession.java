@@ -74,6 +74,10 @@ final class MqttSession implements ClientIdRegistry.Holder {
                     ReasonCode.NOT_AUTHORIZED,
                     "will refused: " + client.topics().writeRefusal(station, topic));
         }
+        String problem = TopicNames.upgradeProblem(services.stations(), topic);
+        if (!problem.isEmpty()) {
+            throw new MqttException(ReasonCode.TOPIC_NAME_INVALID, problem);
+        }
         // The backlog of a stored session may be being copied.
         CompletableFuture<Void> mayOpen = request.isCleanStart()
                 ? CompletableFuture.completedFuture(null)

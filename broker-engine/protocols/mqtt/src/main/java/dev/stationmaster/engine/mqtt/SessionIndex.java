@@ -21,6 +21,9 @@ final class SessionIndex implements RecordView.Observer {
     private final AtomicInteger persistentCount = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
 
+    /// Of the pages of [StoredSubscriptions], as last counted. Written on any thread.
+    private volatile long pageBytes;
+
     /// @param willDelaySeconds negative without a will
     record Summary(SessionRecord.Presence presence, long willDelaySeconds, List<TopicFilter> shares, int bytes) {}
 
@@ -68,9 +71,13 @@ final class SessionIndex implements RecordView.Observer {
         }
     }
 
+    void setPageBytes(long counted) {
+        pageBytes = counted;
+    }
+
     /// Whether the records may grow.
     boolean hasRoom() {
-        return bytes.get() < MqttLimits.SESSION_RECORDS_BYTES;
+        return bytes.get() + pageBytes < MqttLimits.SESSION_RECORDS_BYTES;
     }
 
     static StationException full() {

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +33,7 @@ final class SessionRecords {
     static final long ENDING_SECONDS_MAX = 30;
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionRecords.class);
+    private static final long COUNT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int OPEN_ATTEMPTS = 30;
     private static final Duration OPEN_BACKOFF = Duration.ofMillis(100);
     private static final Duration RELEASE_BACKOFF = Duration.ofSeconds(1);
@@ -43,6 +46,7 @@ final class SessionRecords {
     private final SessionIndex index;
     private final WillPublisher wills;
     private final String process;
+    private final AtomicLong pagesCountedNanos = new AtomicLong(System.nanoTime() - COUNT_INTERVAL_NANOS);
 
     /// With all rights: a session's groups must go even if its user has.
     private final StationClient node;
@@ -118,7 +122,7 @@ final class SessionRecords {
         if (request.expirySeconds() > 0) {
             index.requireRoomForSession(name);
         }
-        if (!index.hasRoom()) {
+        if (!hasRoom()) {
             throw SessionIndex.full();
         }
         SessionRecord created = new SessionRecord(
@@ -156,8 +160,13 @@ final class SessionRecords {
         return table.put(name, json, expectedRevision).thenApply(revision -> new Revised(record, revision));
     }
 
-    /// Whether sessions may add subscriptions.
+    /// Whether sessions may add subscriptions. Their pages are counted in the background, about once a second.
     boolean hasRoom() {
+        long counted = pagesCountedNanos.get();
+        long now = System.nanoTime();
+        if (now - counted >= COUNT_INTERVAL_NANOS && pagesCountedNanos.compareAndSet(counted, now)) {
+            subscriptions.bytes().thenAccept(index::setPageBytes);
+        }
         return index.hasRoom();
     }
 

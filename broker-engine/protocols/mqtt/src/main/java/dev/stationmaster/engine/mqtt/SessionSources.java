@@ -23,10 +23,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Keeps a session's listeners and group memberships in line with a [SourcePlan]. A clean session listens; a
 /// persistent one has a group of its own on each station. Confined to the event loop; one change at a time.
 final class SessionSources {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionSources.class);
     private static final Duration SESSION_ACK_WAIT = Duration.ofSeconds(10);
 
     /// How long a client may still acknowledge a shared subscription's messages after unsubscribing.
@@ -261,6 +264,7 @@ final class SessionSources {
                             : client.listen(station, keys, onAvailable))
                     .thenAccept(listener -> {
                         opened.listener = listener;
+                        listener.onOvertaken(() -> onOvertaken(station));
                         onOpened(opened, isHeld);
                     });
         }
@@ -280,6 +284,16 @@ final class SessionSources {
                     opened.member = member;
                     onOpened(opened, isHeld);
                 });
+    }
+
+    /// A clean session has no group whose ledger would count the loss. With QoS 0 alone, a loss is expected.
+    private void onOvertaken(String station) {
+        if (dispatcher.subscriptions().all().stream().anyMatch(subscription -> subscription.qos() > 0)) {
+            String reason = "station " + station + " removed messages before this client received them; read faster,"
+                    + " or raise the station's retention";
+            LOG.warn("Disconnecting MQTT client {}: {}", scope.name(), reason);
+            scope.connection().fail(new MqttException(ReasonCode.QUOTA_EXCEEDED, reason));
+        }
     }
 
     private void onOpened(Open opened, boolean isHeld) {

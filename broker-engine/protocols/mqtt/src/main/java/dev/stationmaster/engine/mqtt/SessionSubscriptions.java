@@ -221,8 +221,12 @@ final class SessionSubscriptions {
         return () -> respond(PacketWriter.SUBACK, request.packetId(), codes, problem);
     }
 
-    /// A node of an earlier release would resume such a filter as a member of each station's group of that name.
     private void requireReadableByAllNodes(TopicFilter filter) {
+        String problem = TopicNames.upgradeProblem(scope.services().stations(), filter.pattern());
+        if (!problem.isEmpty()) {
+            throw new MqttException(ReasonCode.TOPIC_FILTER_INVALID, problem);
+        }
+        // A node of an earlier release would resume such a filter as a member of each station's group of that name.
         if (stored != null
                 && filter.isShared()
                 && filter.beginsWithWildcard()
