@@ -147,6 +147,11 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
     @Override
     public CompletableFuture<Set<Long>> findUnresolved(PartitionView partition, String consumer, List<Long> sequences) {
         long streamId = partition.streamId();
+        // A move ends only when the outbox of its source is empty.
+        if (directory.isMoving(streamId) || (store.isPresent() && !isNamed(streamId))) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("dead letters of stream " + streamId + " may be in an outbox"));
+        }
         String group = groupOf(consumer);
         return CompletableFuture.supplyAsync(
                 () -> {

@@ -133,7 +133,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         OrderKey key = policy().orderBy().orElse(null);
         order = key == null || replicated == null
                 ? defaultOrder()
-                : new KeyOrder(this, replicated, waitingMessages(), key);
+                : new OrderByKey(this, replicated, waitingMessages(), key);
     }
 
     DeliveryOrder defaultOrder() {

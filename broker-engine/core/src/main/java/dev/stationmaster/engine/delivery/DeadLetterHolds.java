@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
+import dev.stationmaster.engine.partition.RestorePoints;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class DeadLetterHolds {
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /// How long a dead letter that this leader has never seen may be missing. After a move it can still be in the
-    /// outbox
-    /// of another group, and a restore writes it after the stream.
-    private static final long UNSEEN_NANOS = TimeUnit.MINUTES.toNanos(5);
+    /// How long a dead letter that this leader has never seen may be missing: the sink takes it late if it does not
+    /// know the stream yet.
+    private static final long UNSEEN_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /// The same after a restore, which writes the dead letters when all streams are complete.
+    private static final long RESTORE_NANOS = TimeUnit.MINUTES.toNanos(30);
 
     private final ConsumerDelivery consumer;
     private final ConsumerView replicated;
@@ -118,7 +121,14 @@ final class DeadLetterHolds {
     private boolean isResolved(long missing, long nowTicks) {
         return seen.contains(missing)
                 || !consumer.stream.keepsGivenUp()
-                || nowTicks - missingSinceTicks.computeIfAbsent(missing, _ -> nowTicks) >= UNSEEN_NANOS;
+                || (nowTicks - missingSinceTicks.computeIfAbsent(missing, _ -> nowTicks) >= UNSEEN_NANOS
+                        && !mayBeRestoring());
+    }
+
+    private boolean mayBeRestoring() {
+        return RestorePoints.of(consumer.partition, null)
+                .filter(restored -> consumer.context.leaderTimeNanos() - restored.timeNanos() < RESTORE_NANOS)
+                .isPresent();
     }
 
     void close() {

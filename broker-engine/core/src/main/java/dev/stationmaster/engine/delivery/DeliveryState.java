@@ -128,8 +128,7 @@ public final class DeliveryState {
     }
 
     /// Takes over for a consumer that passes messages over. Only the messages that were redelivered or delayed become
-    /// pending: the others may never
-    /// have been delivered, and there can be millions.
+    /// pending: the others may never have been delivered, and there can be millions.
     static DeliveryState ofRedeliveries(
             ConsumerView view, SequenceSet ahead, ProgressDraft draft, long nowTicks, long groupTimeNanos) {
         DeliveryState state =

@@ -7,7 +7,7 @@ import dev.stationmaster.engine.sequence.SequenceSet;
 import org.jspecify.annotations.Nullable;
 
 /// The undelivered messages of a consumer that is not a queue: those ahead of its cursor, and those below its delivered
-/// mark that a [KeyOrder] has passed over. For the replicas, the latter are pending. Confined to the group loop.
+/// mark that an [OrderByKey] has passed over. For the replicas, the latter are pending. Confined to the group loop.
 final class StreamBacklog implements WaitingMessages {
     private final ConsumerDelivery consumer;
     private final PartitionView partition;

@@ -71,6 +71,11 @@ public interface Directory {
         return List.of();
     }
 
+    /// Whether a move of the stream has begun and not ended.
+    default boolean isMoving(long streamId) {
+        return false;
+    }
+
     /// The number of replicas that a stream has once its move has ended; `current` if it is not moving.
     default int plannedReplicas(long streamId, int current) {
         return current;

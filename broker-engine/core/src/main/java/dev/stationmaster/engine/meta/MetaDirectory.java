@@ -126,6 +126,11 @@ public final class MetaDirectory implements Directory {
         return moves.get(streamId);
     }
 
+    @Override
+    public boolean isMoving(long streamId) {
+        return moves.containsKey(streamId);
+    }
+
     /// The group that a stream is in once its move, if any, has ended.
     GroupId destination(StreamRef stream) {
         Move move = moves.get(stream.id());

@@ -19,10 +19,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Delivers one message of each key at a time (docs/architecture.md#order-by-key). It reads ahead and sorts the
-/// unsettled
-/// messages into [KeyLanes]. Only the head of a lane is delivered, and [KeyReleases] says when the next one follows.
-/// Nothing here is replicated: a new leader builds the lanes from the pending messages. Confined to the group loop.
-final class KeyOrder implements DeliveryOrder, DeliveryState.Observer {
+/// unsettled messages into [KeyLanes]. Only the head of a lane is delivered, and [KeyReleases] says when the next one
+/// follows. Nothing here is replicated: a new leader builds the lanes from the pending messages. Confined to the group
+/// loop.
+final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
     /// The work of one search, in messages. A large message counts for more.
     private static final int SEARCH_WORK = 2_048;
 
@@ -59,7 +59,7 @@ final class KeyOrder implements DeliveryOrder, DeliveryState.Observer {
     private boolean isPruneScheduled;
     private boolean isClosed;
 
-    KeyOrder(ConsumerDelivery consumer, ConsumerView replicated, WaitingMessages waiting, OrderKey key) {
+    OrderByKey(ConsumerDelivery consumer, ConsumerView replicated, WaitingMessages waiting, OrderKey key) {
         this.consumer = consumer;
         this.partition = consumer.partition;
         this.state = consumer.state;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-class KeyOrderTest {
+class OrderByKeyTest {
     private static final String STREAM = "s$1";
     private static final String INBOX = "in";
     private static final String BY_HEADER = setting(DeliveryPolicy.ORDER_BY, "headers.k");
@@ -38,7 +38,7 @@ class KeyOrderTest {
     /// The latest delivery of each sequence.
     private final Map<Long, Message> held = new HashMap<>();
 
-    KeyOrderTest() {
+    OrderByKeyTest() {
         world.group.features().raiseTo(DeliveryPolicy.FEATURE_LEVEL);
     }
 
@@ -201,7 +201,7 @@ class KeyOrderTest {
     }
 
     @Test
-    void aNewLeaderGivesAMissingDeadLetterTimeToBeWritten() {
+    void aNewLeaderReleasesAKeyWhoseDeadLetterItNeverSaw() {
         group("", WAITS);
         store("a", "a");
         pull(100);
@@ -211,9 +211,9 @@ class KeyOrderTest {
         world.unresolved.clear();
         pull(100);
 
-        world.group.advance(240_000);
+        world.group.advance(2000);
         assertThat(received()).isEmpty();
-        world.group.advance(65_000);
+        world.group.advance(3000);
         assertThat(received()).containsExactly(2L);
     }
 

@@ -1,0 +1,81 @@
+package dev.stationmaster.engine.stationclient;
+
+import static dev.stationmaster.engine.boot.ProtocolCluster.ROOT;
+import static dev.stationmaster.engine.boot.ProtocolCluster.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.stationmaster.engine.boot.ProtocolCluster;
+import dev.stationmaster.engine.message.DeliveryPolicy;
+import dev.stationmaster.engine.stationclient.BlockingClient.Received;
+import dev.stationmaster.metadata.DeadLetter;
+import dev.stationmaster.metadata.DeadLetterChoice;
+import dev.stationmaster.testing.IntegrationTest;
+import io.nats.client.JetStreamManagement;
+import io.nats.client.api.ConsumerConfiguration;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@IntegrationTest
+class DeadLetterHoldTest {
+    @Test
+    void aKeyWaitsForItsDeadLetterThroughARestart(@TempDir Path folder) throws Exception {
+        try (ProtocolCluster cluster = ProtocolCluster.start(folder, 1)) {
+            cluster.createStation("orders", 1, "ack_based", "");
+            try (BlockingClient client = join(cluster)) {
+                orderByKey(cluster);
+                List.of("1", "2", "3").forEach(number -> client.publish("orders/ann", "ann-" + number));
+                settle(client, "ann-1", Settlement.GIVE_UP);
+                deadLetter(cluster);
+            }
+            cluster.stopAll();
+            cluster.startAll();
+
+            try (BlockingClient client = join(cluster)) {
+                client.publish("orders/bob", "bob-1");
+                settle(client, "bob-1", Settlement.ACK);
+
+                cluster.resend(deadLetter(cluster));
+                settle(client, "ann-1", Settlement.ACK);
+                settle(client, "ann-2", Settlement.GIVE_UP);
+
+                cluster.stores()
+                        .deadLetters()
+                        .drop(DeadLetterChoice.ofIds(List.of(deadLetter(cluster).id())), 1);
+                settle(client, "ann-3", Settlement.ACK);
+            }
+        }
+    }
+
+    private static BlockingClient join(ProtocolCluster cluster) {
+        BlockingClient client = new BlockingClient(cluster.services(1), ROOT);
+        client.join("orders", GroupSpec.of("billing"), client.credit(10));
+        return client;
+    }
+
+    private static void orderByKey(ProtocolCluster cluster) throws Exception {
+        JetStreamManagement management = cluster.nats().jetStreamManagement();
+        ConsumerConfiguration current =
+                management.getConsumerInfo("orders$1", "billing").getConsumerConfiguration();
+        management.addOrUpdateConsumer(
+                "orders$1",
+                ConsumerConfiguration.builder(current)
+                        .metadata(Map.of(DeliveryPolicy.ORDER_BY, "key", DeliveryPolicy.ON_DEAD_LETTER, "wait"))
+                        .build());
+    }
+
+    private static void settle(BlockingClient client, String expected, Settlement settlement) throws Exception {
+        Received received = client.next();
+        assertThat(received.text()).isEqualTo(expected);
+        client.await(_ -> received.delivery().settleConfirmed(settlement, "bad"));
+    }
+
+    private static DeadLetter deadLetter(ProtocolCluster cluster) {
+        return await().atMost(TIMEOUT)
+                .until(() -> cluster.deadLetters("orders"), letters -> !letters.isEmpty())
+                .getFirst();
+    }
+}
