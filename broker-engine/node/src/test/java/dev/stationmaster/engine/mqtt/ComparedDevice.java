@@ -8,6 +8,7 @@ import dev.stationmaster.engine.mqtt.ExpectedMessages.Message;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,6 +23,7 @@ final class ComparedDevice implements AutoCloseable {
     private final ComparisonClient reference;
     private final ComparisonClient client;
     private final Set<String> filters = new TreeSet<>();
+    private final Set<Message> onThisConnection = new HashSet<>();
     private State state = State.OFFLINE;
     private Session session = Session.CLEAN;
     private boolean isV5;
@@ -50,7 +52,7 @@ final class ComparedDevice implements AutoCloseable {
     ComparedDevice(String id, ComparisonWalk walk) {
         this.id = id;
         this.walk = walk;
-        this.expected = new ExpectedMessages(walk::mayRepeat);
+        this.expected = new ExpectedMessages(message -> walk.mayRepeat(message) || mayBeCollectedAgain(message));
         this.reference = new ComparisonClient(this::onReferenceMessage);
         this.client = new ComparisonClient(this::onMessage);
     }
@@ -65,7 +67,23 @@ final class ComparedDevice implements AutoCloseable {
         int duplicates = expected.duplicates();
         walk.note(id + " receives " + message);
         expected.accept(message);
-        walk.count(expected.duplicates() > duplicates ? Event.DUPLICATES : Event.MESSAGES);
+        if (expected.duplicates() == duplicates) {
+            walk.count(Event.MESSAGES);
+        } else if (walk.mayRepeat(message)) {
+            walk.count(Event.DUPLICATES);
+        } else {
+            walk.count(Event.COLLECTED_AGAIN);
+        }
+        onThisConnection.add(message);
+    }
+
+    /// A station that collects QoS 0 does not know of a delivery that its killed leader had not recorded.
+    private boolean mayBeCollectedAgain(Message message) {
+        return walk.cluster().hasFaults()
+                && message.qos() == 0
+                && isPersistent()
+                && walk.isInStation(message)
+                && !onThisConnection.contains(message);
     }
 
     boolean isOnline() {
@@ -128,6 +146,7 @@ final class ComparedDevice implements AutoCloseable {
     }
 
     private void connectToCluster(boolean isPresent) throws IOException {
+        onThisConnection.clear();
         long deadline = System.nanoTime() + ComparisonCluster.RECOVERY_TIMEOUT.toNanos();
         for (boolean isRetry = false; ; isRetry = true) {
             try {
@@ -238,7 +257,7 @@ final class ComparedDevice implements AutoCloseable {
     }
 
     private void onConnectionLost(IOException cause) {
-        if (cause instanceof SocketTimeoutException || walk.cluster().kills() == 0) {
+        if (cause instanceof SocketTimeoutException || !walk.cluster().hasFaults()) {
             throw new AssertionError(
                     id + " on node " + node + " waits for " + expected.missing() + ": " + cause, cause);
         }

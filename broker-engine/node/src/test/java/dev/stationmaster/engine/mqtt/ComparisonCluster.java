@@ -41,9 +41,11 @@ final class ComparisonCluster implements AutoCloseable {
 
     private final ProtocolProcesses processes;
     private final AtomicInteger kills = new AtomicInteger();
+    private final boolean hasFaults;
     private Connection nats;
 
-    ComparisonCluster(Path folder, int size, List<String> users) throws Exception {
+    ComparisonCluster(Path folder, int size, List<String> users, boolean hasFaults) throws Exception {
+        this.hasFaults = hasFaults;
         processes = new ProtocolProcesses(Files.createDirectories(folder.resolve("data")), folder, size, users);
     }
 
@@ -81,6 +83,11 @@ final class ComparisonCluster implements AutoCloseable {
         return processes.configs().get(node - 1).protocols().mqtt();
     }
 
+    /// Whether leaders are killed in this run, so that requests and connections may fail.
+    boolean hasFaults() {
+        return hasFaults;
+    }
+
     int kills() {
         return kills.get();
     }
@@ -99,13 +106,13 @@ final class ComparisonCluster implements AutoCloseable {
                 "Station " + name + " does not exist");
     }
 
-    /// Repeats the request once leaders are being killed.
+    /// With faults, repeats the request until it succeeds.
     ///
     /// @param alreadyDone the response if an earlier attempt has had its effect
     private void request(String subject, Map<String, Object> body, String alreadyDone) throws InterruptedException {
         long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
         String response = tryRequest(subject, body);
-        while (!response.isEmpty() && kills() > 0 && System.nanoTime() < deadline) {
+        while (!response.isEmpty() && hasFaults && System.nanoTime() < deadline) {
             Thread.sleep(RETRY_BACKOFF);
             response = tryRequest(subject, body);
             response = response.equals(alreadyDone) ? "" : response;
@@ -116,7 +123,7 @@ final class ComparisonCluster implements AutoCloseable {
     private String tryRequest(String subject, Map<String, Object> body) throws InterruptedException {
         try {
             Message response = nats.requestWithTimeout(subject, JSON.writeValueAsBytes(body), RECOVERY_TIMEOUT)
-                    .get((kills() > 0 ? REQUEST_TIMEOUT : MqttTestClient.TIMEOUT).toSeconds(), TimeUnit.SECONDS);
+                    .get((hasFaults ? REQUEST_TIMEOUT : MqttTestClient.TIMEOUT).toSeconds(), TimeUnit.SECONDS);
             return new String(response.getData(), StandardCharsets.UTF_8);
         } catch (ExecutionException | TimeoutException | CancellationException e) {
             return e.toString();

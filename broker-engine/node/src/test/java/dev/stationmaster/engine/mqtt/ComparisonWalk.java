@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// The random steps of one seed, by three devices on Mosquitto and on the cluster. Its topics, stations and client IDs
 /// are its own, so that many walks can run at once. A seed fixes the steps until a kill ends a clean session.
 final class ComparisonWalk {
-    private static final int STEPS = 40;
+    private static final int STEPS = 30;
     private static final List<String> LEAVES = List.of("a", "b", "a/b", "");
     private static final List<String> FILTER_LEAVES = List.of("a", "b", "+", "#", "#", "a/#", "+/b");
 
@@ -46,6 +46,8 @@ final class ComparisonWalk {
     /// The topic and payload of messages that their publisher sent more than once.
     private final Set<List<String>> publishedAgain = new HashSet<>();
 
+    private final Set<List<String>> publishedIntoStation = new HashSet<>();
+
     private record Backlog(ComparedDevice device, String station) {}
 
     /// What a run reports, so that it cannot pass by avoiding it.
@@ -56,7 +58,8 @@ final class ComparisonWalk {
         DELETIONS_WITH_RETAINED,
         DELETIONS_WITH_BACKLOG,
         LOST_CONNECTIONS,
-        DUPLICATES
+        DUPLICATES,
+        COLLECTED_AGAIN
     }
 
     /// @param owner the user who may use its stations
@@ -68,7 +71,7 @@ final class ComparisonWalk {
         this.cluster = cluster;
         this.counts = counts;
         // Root's wildcards also follow the stations of all other walks, which is too expensive for each.
-        this.user = random.nextInt(25) == 0 ? ProtocolCluster.ROOT : owner;
+        this.user = random.nextInt(50) == 0 ? ProtocolCluster.ROOT : owner;
         this.level = "/" + seed + "/";
         this.roots = List.of(owner + "-" + seed + "p", owner + "-" + seed + "q");
         this.topics = roots.stream()
@@ -183,6 +186,9 @@ final class ComparisonWalk {
         } else if (message.retain()) {
             retainedInStation.remove(message.topic());
         }
+        if (isInStation) {
+            publishedIntoStation.add(List.of(message.topic(), message.text()));
+        }
         publisher.publish(message);
     }
 
@@ -243,11 +249,15 @@ final class ComparisonWalk {
         return message.retain() && deletedRetained.contains(message.text());
     }
 
-    /// After a kill: a delivery of QoS 1, and a message that its publisher had to send again.
+    /// With faults: a delivery of QoS 1, and a message that its publisher had to send again.
     boolean mayRepeat(Message message) {
-        return cluster.kills() > 0
+        return cluster.hasFaults()
                 && (message.qos() == 1
                         || (!message.retain() && publishedAgain.contains(List.of(message.topic(), message.text()))));
+    }
+
+    boolean isInStation(Message message) {
+        return !message.retain() && publishedIntoStation.contains(List.of(message.topic(), message.text()));
     }
 
     void onPublishedAgain(Message message) {

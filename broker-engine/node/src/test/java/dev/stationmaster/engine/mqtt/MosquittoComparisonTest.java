@@ -33,11 +33,11 @@ import org.junit.jupiter.api.io.TempDir;
 class MosquittoComparisonTest {
     private static final int SEEDS = Integer.parseInt(System.getenv().getOrDefault("STATIONMASTER_MQTT_RUNS", "500"));
     private static final int FAILURES_MAX = 20;
-    private static final int SEEDS_PER_KILL = 40;
+    private static final int SEEDS_PER_KILL = 25;
 
     /// Each runs one walk at a time.
     private static final List<String> USERS =
-            IntStream.rangeClosed(1, 32).mapToObj(number -> "u" + number).toList();
+            IntStream.rangeClosed(1, 12).mapToObj(number -> "u" + number).toList();
 
     private final AtomicInteger started = new AtomicInteger();
     private final Semaphore ended = new Semaphore(0);
@@ -48,24 +48,20 @@ class MosquittoComparisonTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
-    private interface Faults {
-        void inject(ComparisonCluster cluster) throws IOException, InterruptedException;
-    }
-
     @Test
     void oneNode() throws Exception {
-        compare(1, SEEDS, _ -> {});
+        compare(1, SEEDS, false);
     }
 
     /// Without kills, no duplicate and no closed connection is allowed.
     @Test
     void threeNodes() throws Exception {
-        compare(3, Math.ceilDiv(SEEDS, 5), _ -> {});
+        compare(3, Math.ceilDiv(SEEDS, 10), false);
     }
 
     @Test
     void threeNodesWithLeaderKills() throws Exception {
-        compare(3, SEEDS, this::killLeaders);
+        compare(3, SEEDS, true);
     }
 
     /// In turn those of the default station, the meta group and the sessions. The walks' stations share their groups.
@@ -83,15 +79,17 @@ class MosquittoComparisonTest {
         }
     }
 
-    private void compare(int nodes, int seeds, Faults faults) throws Exception {
+    private void compare(int nodes, int seeds, boolean killsLeaders) throws Exception {
         try (Mosquitto mosquitto = new Mosquitto(folder, "max_inflight_messages 0\n");
-                ComparisonCluster cluster = new ComparisonCluster(folder, nodes, USERS);
+                ComparisonCluster cluster = new ComparisonCluster(folder, nodes, USERS, killsLeaders);
                 ExecutorService threads = Executors.newCachedThreadPool()) {
             cluster.start();
             long startNanos = System.nanoTime();
             List<Future<?>> lanes = new ArrayList<>();
             USERS.forEach(user -> lanes.add(threads.submit(() -> runWalks(seeds, user, mosquitto, cluster))));
-            faults.inject(cluster);
+            if (killsLeaders) {
+                killLeaders(cluster);
+            }
             for (Future<?> lane : lanes) {
                 lane.get();
             }

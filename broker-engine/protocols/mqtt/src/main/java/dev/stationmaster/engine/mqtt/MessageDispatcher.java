@@ -278,8 +278,8 @@ final class MessageDispatcher {
         boolean retain = false;
         List<Integer> identifiers = List.of();
         for (MqttSubscription subscription : subscriptions.matching(message.topic())) {
-            boolean isMissed =
-                    Math.min(subscription.qos(), message.qos()) == 0 && isMissed(subscription, stationId, stored);
+            boolean isMissed = Math.min(subscription.qos(), message.qos()) == 0
+                    && (isMissed(subscription, stationId, stored) || mayHaveBeenSent(stationId, stored, receipt));
             if (!isMissed && subscription.takes(stationId, stored, scope.name())) {
                 qos = Math.max(qos, Math.min(subscription.qos(), message.qos()));
                 retain |= subscription.retainAsPublished() && message.retain();
@@ -310,6 +310,11 @@ final class MessageDispatcher {
                 && stored.timeNanos() < connectedNanos
                 && stored.sequence() <= ends.get(stored.partition() - 1)
                 && (stored.station().equals(TopicAddress.DEFAULT_STATION) || subscription.isOlderThan(stationId));
+    }
+
+    /// A group delivers a message again if its acknowledgement was lost in a failover, but QoS 0 is sent at most once.
+    private boolean mayHaveBeenSent(long stationId, StationMessage stored, Receipt receipt) {
+        return saved.wasHandedOver(stationId, stored) || (receipt.isRepeated() && stored.timeNanos() < connectedNanos);
     }
 
     private void dispatchShared(TopicFilter filter, StationMessage stored, Delivery delivery) {

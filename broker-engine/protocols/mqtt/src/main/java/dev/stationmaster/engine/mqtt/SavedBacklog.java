@@ -59,6 +59,14 @@ final class SavedBacklog {
         return session != null && !handedOver.containsKey(stationId);
     }
 
+    /// Whether the session's group has handed this message or a later one to this connection.
+    boolean wasHandedOver(long stationId, StationMessage message) {
+        Map<Integer, Long> sequences = handedOver.get(stationId);
+        return sequences != null
+                && message.partition() > 0
+                && message.sequence() <= sequences.getOrDefault(message.partition(), 0L);
+    }
+
     /// Reads again, because the copies from a station count once it is deleted.
     void restart(long deletedStationId) {
         delivering.remove(deletedStationId);
@@ -137,10 +145,7 @@ final class SavedBacklog {
         if (saved.isOfDefaultStation()) {
             return session != null && saved.isCommitted(session);
         }
-        StationMessage message = saved.message();
-        return !saved.share().isEmpty()
-                || message.sequence()
-                        > handedOver.getOrDefault(saved.stationId(), Map.of()).getOrDefault(message.partition(), 0L);
+        return !saved.share().isEmpty() || !wasHandedOver(saved.stationId(), saved.message());
     }
 
     private void read() {

@@ -345,8 +345,8 @@ final class SessionSources {
         return new Member.Handler() {
             @Override
             public void onDelivery(Delivery delivery, StationMessage message) {
-                opened.delivered.merge(message.partition(), message.sequence(), Math::max);
                 dispatcher.onDelivery(opened.source, delivery, message);
+                opened.delivered.merge(message.partition(), message.sequence(), Math::max);
             }
 
             @Override
