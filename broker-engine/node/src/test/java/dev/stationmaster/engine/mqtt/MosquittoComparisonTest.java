@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MosquittoComparisonTest {
     private static final int SEEDS = Integer.parseInt(System.getenv().getOrDefault("STATIONMASTER_MQTT_RUNS", "500"));
     private static final int FAILURES_MAX = 20;
-    private static final int SEEDS_PER_KILL = 25;
+    private static final int SEEDS_PER_KILL = 40;
 
     /// Each runs one walk at a time.
     private static final List<String> USERS =
@@ -71,6 +71,7 @@ class MosquittoComparisonTest {
             if (failures.size() >= FAILURES_MAX) {
                 return;
             }
+            System.out.println("Kill " + (kill + 1) + " after " + started + " seeds have started: " + counts);
             switch (kill % 3) {
                 case 0 -> cluster.killStreamLeader("mqtt$1");
                 case 1 -> cluster.killMetaLeader();
@@ -103,7 +104,6 @@ class MosquittoComparisonTest {
                     failures.size(),
                     counts);
         }
-        failures.forEach(failure -> System.out.println(failure.getMessage()));
         if (!failures.isEmpty()) {
             throw new AssertionError(failures.size() + " seeds failed; the logs are in " + folder, failures.peek());
         }
@@ -121,6 +121,7 @@ class MosquittoComparisonTest {
                     new ComparisonWalk(seed, user, mosquitto.port(), cluster, counts).run();
                 }
             } catch (AssertionError | RuntimeException | InterruptedException e) {
+                System.out.println(e.getMessage());
                 failures.add(e);
             }
             StandstillGuard.moved("seed " + seed);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.testing.IntegrationTest;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -76,6 +77,16 @@ class MqttConcurrentDeletionsTest extends MqttClusterSupport {
             resent.addAll(resumed.take(1));
         }
         assertThat(resent).containsAll(stations).hasSize(STATIONS + 1);
+    }
+
+    @Test
+    void theHoldOfAFailedNodeEndsBeforeItsTimeout() {
+        DeletionSteps steps = new DeletionSteps(cluster.services(1), new ClientIdRegistry(cluster.services(1)));
+
+        steps.runEverywhere(new DeletionSteps.Step(
+                RecordJson.VERSION, DeletionSteps.Phase.HOLD, "deletion", "failed-process", 1, "orphan", List.of()));
+
+        assertThat(steps.ended()).succeedsWithin(Duration.ofSeconds(25));
     }
 
     private static List<String> create(String prefix) throws Exception {

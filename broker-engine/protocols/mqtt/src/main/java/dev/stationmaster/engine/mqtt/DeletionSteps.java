@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.mqtt;
 
 import dev.stationmaster.engine.stationclient.BlockingCalls;
+import dev.stationmaster.engine.stationclient.NodeLiveness;
 import dev.stationmaster.engine.stationclient.PeerRequests;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationServices;
@@ -21,13 +22,15 @@ final class DeletionSteps {
 
     private static final long STEP_MILLIS_MAX = DRAIN_TIMEOUT.toMillis() + 1000;
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(STEP_MILLIS_MAX + 500);
-    /// A hold ends by itself, in case the deleting node fails.
+    /// A hold ends by itself, in case its last step is lost.
     private static final long HOLD_SECONDS_MAX = 30;
 
+    private static final long OWNER_POLL_MILLIS = 500;
     private static final Duration DIRECTORY_POLL = Duration.ofMillis(5);
 
     private final ClientIdRegistry clients;
     private final StationClient node;
+    private final NodeLiveness liveness;
     private final PeerRequests peers;
     /// By the deletion's ID.
     private final Map<String, Hold> holds = new ConcurrentHashMap<>();
@@ -45,8 +48,9 @@ final class DeletionSteps {
     /// Sent between nodes as JSON.
     ///
     /// @param id of the deletion
+    /// @param process the one that carries it out
     /// @param last for `DRAIN`, the last sequence of each partition
-    record Step(int version, Phase phase, String id, long stationId, String station, List<Long> last) {}
+    record Step(int version, Phase phase, String id, String process, long stationId, String station, List<Long> last) {}
 
     /// @param isContended whether another deletion of the station is running
     record Response(int version, boolean isContended, List<ShareMember> members) {}
@@ -55,6 +59,7 @@ final class DeletionSteps {
 
     DeletionSteps(StationServices stations, ClientIdRegistry clients) {
         this.clients = clients;
+        this.liveness = stations.liveness();
         this.node = stations.openDetached("", ApplicationMessage.PROTOCOL, "mqtt-deletions");
         this.peers = stations.servePeers(
                 "mqtt-deletion",
@@ -125,7 +130,20 @@ final class DeletionSteps {
         hold.released()
                 .completeOnTimeout(null, HOLD_SECONDS_MAX, TimeUnit.SECONDS)
                 .thenRun(() -> holds.remove(step.id()));
+        releaseIfOrphaned(hold, step.process());
         return isFirst;
+    }
+
+    /// The clients of a failed node reconnect at once, and must not wait for a deletion that it had begun.
+    private void releaseIfOrphaned(Hold hold, String process) {
+        CompletableFuture.delayedExecutor(OWNER_POLL_MILLIS, TimeUnit.MILLISECONDS)
+                .execute(() -> {
+                    if (!liveness.isReachable(process)) {
+                        hold.released().complete(null);
+                    } else if (!hold.released().isDone()) {
+                        releaseIfOrphaned(hold, process);
+                    }
+                });
     }
 
     private void awaitGone(Step step) {

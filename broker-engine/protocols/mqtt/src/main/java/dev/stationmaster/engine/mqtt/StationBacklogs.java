@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Copies what sessions and shared subscriptions have not acknowledged of a station that is about to be deleted. A
@@ -33,6 +34,7 @@ import java.util.stream.Collectors;
 final class StationBacklogs {
     private static final int CONCURRENCY = 32;
     private static final int CONFLICT_ATTEMPTS = 3;
+    private static final Duration RETRY_BACKOFF = Duration.ofMillis(200);
     private static final Duration GROUP_POLL = Duration.ofMillis(20);
     /// Nothing else would delete the copies of a clean session that ends before it has read them.
     private static final Duration CLEAN_SESSION_TTL = Duration.ofHours(1);
@@ -133,16 +135,32 @@ final class StationBacklogs {
     private void start(String subscriber, BooleanSupplier copy) {
         requireTime();
         slots.acquireUninterruptibly();
-        results.add(BlockingCalls.supply(copy::getAsBoolean).handle((isComplete, failure) -> {
-            slots.release();
-            if (failure != null) {
-                return subscriber + " (" + StationException.of(failure).getMessage() + ")";
+        results.add(BlockingCalls.supply(() -> retryUntil(deadlineNanos, copy::getAsBoolean))
+                .handle((isComplete, failure) -> {
+                    slots.release();
+                    if (failure != null) {
+                        return subscriber + " (" + StationException.of(failure).getMessage() + ")";
+                    }
+                    return isComplete
+                            ? ""
+                            : subscriber + " (the limit of " + MqttLimits.SESSION_SAVED_MESSAGES
+                                    + " copies for a session, or that of the cluster, is reached)";
+                }));
+    }
+
+    /// Repeats the step while a leader is missing. A copy that is written twice has one key.
+    static <T> T retryUntil(long deadlineNanos, Supplier<T> step) {
+        while (true) {
+            try {
+                return step.get();
+            } catch (StationException e) {
+                if (e.kind() != StationException.Kind.UNAVAILABLE
+                        || deadlineNanos - System.nanoTime() < RETRY_BACKOFF.toNanos()) {
+                    throw e;
+                }
+                BlockingCalls.backOff(RETRY_BACKOFF);
             }
-            return isComplete
-                    ? ""
-                    : subscriber + " (the limit of " + MqttLimits.SESSION_SAVED_MESSAGES
-                            + " copies for a session, or that of the cluster, is reached)";
-        }));
+        }
     }
 
     private void requireTime() {

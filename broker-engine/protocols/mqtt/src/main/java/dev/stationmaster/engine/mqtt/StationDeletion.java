@@ -95,13 +95,14 @@ final class StationDeletion {
     }
 
     private String save(Station station, String id, long deadlineNanos) {
-        CompletableFuture<List<String>> saved = BlockingCalls.supply(() -> {
-            List<Long> last = BlockingCalls.await(node.lastSequences(station.name()));
-            List<ShareMember> cleanMembers = runStep(DeletionSteps.Phase.DRAIN, id, station, last).stream()
-                    .flatMap(response -> response.members().stream())
-                    .toList();
-            return new StationBacklogs(stations, saver, station, deadlineNanos).save(cleanMembers);
-        });
+        CompletableFuture<List<String>> saved =
+                BlockingCalls.supply(() -> StationBacklogs.retryUntil(deadlineNanos, () -> {
+                    List<Long> last = BlockingCalls.await(node.lastSequences(station.name()));
+                    List<ShareMember> cleanMembers = runStep(DeletionSteps.Phase.DRAIN, id, station, last).stream()
+                            .flatMap(response -> response.members().stream())
+                            .toList();
+                    return new StationBacklogs(stations, saver, station, deadlineNanos).save(cleanMembers);
+                }));
         try {
             List<String> incomplete =
                     BlockingCalls.await(saved.orTimeout(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
@@ -119,7 +120,7 @@ final class StationDeletion {
 
     private List<DeletionSteps.Response> runStep(
             DeletionSteps.Phase phase, String id, Station station, List<Long> last) {
-        return steps.runEverywhere(
-                new DeletionSteps.Step(RecordJson.VERSION, phase, id, station.id(), station.name(), last));
+        return steps.runEverywhere(new DeletionSteps.Step(
+                RecordJson.VERSION, phase, id, stations.liveness().id(), station.id(), station.name(), last));
     }
 }
