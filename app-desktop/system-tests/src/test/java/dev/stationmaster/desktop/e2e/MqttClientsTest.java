@@ -17,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Programs that use unmodified MQTT clients. Each takes a broker's URL, and also passes against Mosquitto.
+/// Programs that use unmodified MQTT clients. Each takes a broker's URL. They also pass against Mosquitto 2.0.11,
+/// except that it stalls in paho's `exactly_once`.
 @NeedsPosix
 @StartsProcesses
 @LongRunOnly
