@@ -41,10 +41,9 @@ class TopicRolesApiTest {
     }
 
     private static String user(String name, String role) {
-        String request = "{\"name\":\"%s\",\"kind\":\"management\",\"password\":\"12345678\",\"role\":%s}";
-        assertThat(call(root, "POST", "console/users", request.formatted(name, role))
-                        .statusCode())
-                .isEqualTo(200);
+        String request =
+                "{\"name\":\"%s\",\"kind\":\"management\",\"password\":\"12345678\",\"role\":%s}".formatted(name, role);
+        assertThat(call(root, "POST", "console/users", request).statusCode()).isEqualTo(200);
         String login = "{\"username\":\"%s\",\"password\":\"12345678\"}".formatted(name);
         return RunningGateway.json(call("none", "POST", "usermgmt/login", login))
                 .get("jwt")
