@@ -155,6 +155,7 @@ export const de = {
     title: (partition, sequence) => `Partition ${partition}, Sequenz ${count(sequence)}`,
     size: 'Größe',
     producer: 'Producer',
+    topic: 'Topic',
     empty: 'Die Payload ist leer.',
     noHeaders: 'Keine Header.',
     states: { settled: 'erledigt', inflight: 'zugestellt', waiting: 'noch nicht zugestellt', dead: 'Dead Letter' },

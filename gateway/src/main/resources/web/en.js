@@ -141,6 +141,7 @@ export const en = {
     title: (partition, sequence) => `Partition ${partition}, sequence ${count(sequence)}`,
     size: 'size',
     producer: 'producer',
+    topic: 'topic',
     empty: 'The payload is empty.',
     noHeaders: 'No headers.',
     states: { settled: 'done', inflight: 'delivered', waiting: 'not delivered yet', dead: 'dead letter' },

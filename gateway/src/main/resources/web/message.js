@@ -51,6 +51,7 @@ function view(figures) {
     [t.message.size, bytes(stored.size)],
     [t.message.producer, stored.producer],
     [t.send.subject, stored.subject],
+    [t.message.topic, stored.topic],
   ].filter(([, value]) => value);
   const deliveries = stored.delivery.map(({ group, state }) =>
     [html`<a href=${groupAddress(station, group)}>${group}</a>`, t.message.states[state] ?? state]);

@@ -9,6 +9,7 @@ import dev.stationmaster.gateway.api.CompatUserEndpoints;
 import dev.stationmaster.gateway.api.ConnectionEndpoints;
 import dev.stationmaster.gateway.api.ExchangeEndpoints;
 import dev.stationmaster.gateway.api.IntegrationEndpoints;
+import dev.stationmaster.gateway.api.MqttPublishEndpoints;
 import dev.stationmaster.gateway.api.ScaleEndpoints;
 import dev.stationmaster.gateway.api.ScheduleEndpoints;
 import dev.stationmaster.gateway.api.SessionEndpoints;
@@ -76,6 +77,10 @@ class EveryChangeIsToldTest {
                 "{\"node\":1,\"id\":7,\"user\":\"ann\",\"address\":\"10.0.0.5:4711\"}",
                 "Disconnected 10.0.0.5:4711 of user 'ann' from node 1");
         example(AttentionEndpoints.DISMISS, "{\"kind\":\"refused-clients\"}", "Dismissed the refused-clients warning");
+        example(
+                MqttPublishEndpoints.PUBLISH,
+                "{\"topic\":\"a/b\",\"text\":\"secret\"}",
+                "Published a message to topic 'a/b'");
         example(ScaleEndpoints.REBALANCE, "{}", "Started rebalancing the cluster");
         example("POST /api/console/stations", "/api/console/stations", "{\"name\":\"New\"}", "Created station New");
         example(

@@ -15,6 +15,7 @@ import dev.stationmaster.engine.contract.ExchangeGraph;
 import dev.stationmaster.engine.contract.ExchangeRequests;
 import dev.stationmaster.engine.contract.ExchangeRoute;
 import dev.stationmaster.engine.contract.MovesReply;
+import dev.stationmaster.engine.contract.MqttPublishRequest;
 import dev.stationmaster.engine.contract.RebalanceRequest;
 import dev.stationmaster.engine.contract.ReplicasRequest;
 import dev.stationmaster.engine.contract.ScheduleList;
@@ -304,6 +305,7 @@ public final class FakeBrokers implements Brokers {
                 }
                 case AmqpRequests.EXPORT -> AmqpDefinitions.NONE;
                 case AmqpRequests.ROLE_PREFIX -> new AmqpRequests.RolePrefix("", "vhost.");
+                case MqttPublishRequest.SUBJECT -> new MqttPublishRequest.Published("mqtt", 1, 1, false);
                 case ExchangeRequests.GRAPH -> NO_EXCHANGES;
                 case ExchangeRequests.ROUTE, ExchangeRequests.SEND -> new ExchangeRoute(NO_EXCHANGES, 0, "", List.of());
                 case "$SM.API.GROUP.STATS.r1-1" -> statsReply();

@@ -82,6 +82,7 @@ import dev.stationmaster.gateway.management.LossRoutes;
 import dev.stationmaster.gateway.management.ManagementSite;
 import dev.stationmaster.gateway.management.MessageRoutes;
 import dev.stationmaster.gateway.management.MonitoringRoutes;
+import dev.stationmaster.gateway.management.MqttPublishRoutes;
 import dev.stationmaster.gateway.management.NotificationRoutes;
 import dev.stationmaster.gateway.management.PeekRoutes;
 import dev.stationmaster.gateway.management.QueueNameRoutes;
@@ -103,6 +104,7 @@ import dev.stationmaster.gateway.message.MessagesQuery;
 import dev.stationmaster.gateway.message.PeekQuery;
 import dev.stationmaster.gateway.message.ScheduleAdmin;
 import dev.stationmaster.gateway.message.SchedulesQuery;
+import dev.stationmaster.gateway.message.TopicSender;
 import dev.stationmaster.gateway.permission.Authorizer;
 import dev.stationmaster.gateway.schema.SchemaAdmin;
 import dev.stationmaster.gateway.schema.SchemaQuery;
@@ -239,6 +241,7 @@ final class Sites {
                 .with(new LossRoutes(new LossPreviews(stations), metadata.deadLetters())::addTo)
                 .with(new StreamRoutes(new StreamEditor(stations))::addTo)
                 .with(new PeekRoutes(new PeekQuery(brokers.internal(), stations, messages))::addTo)
+                .with(new MqttPublishRoutes(new TopicSender(brokers.internal()))::addTo)
                 .with(new MessageRoutes(messages, new ExportQuery(stations, browser), removal)::addTo)
                 .with(new ScheduleRoutes(
                         new SchedulesQuery(brokers.internal(), stations, shelf),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.stationmaster.engine.contract.AmqpProperties;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -81,6 +82,7 @@ public record MessagesView(
     /// @param subject what it was published to, in a stream; `""` in a station
     /// @param fields by the version of Protobuf or Avro that it was written with; null where there was none
     /// @param amqp null unless an AMQP client published it
+    /// @param topic its whole MQTT topic; `""` unless it has a topic key
     public record Message(
             int partition,
             long sequence,
@@ -93,7 +95,43 @@ public record MessagesView(
             List<Delivery> delivery,
             String subject,
             @Nullable PayloadFields fields,
-            @Nullable AmqpProperties amqp) {
+            @Nullable AmqpProperties amqp,
+            String topic) {
+        public Message {
+            // Absent in the JSON of earlier releases.
+            topic = Objects.requireNonNullElse(topic, "");
+        }
+
+        /// Without `topic`.
+        public Message(
+                int partition,
+                long sequence,
+                long storedMillis,
+                String producer,
+                long size,
+                List<Header> headers,
+                String payload,
+                boolean truncated,
+                List<Delivery> delivery,
+                String subject,
+                @Nullable PayloadFields fields,
+                @Nullable AmqpProperties amqp) {
+            this(
+                    partition,
+                    sequence,
+                    storedMillis,
+                    producer,
+                    size,
+                    headers,
+                    payload,
+                    truncated,
+                    delivery,
+                    subject,
+                    fields,
+                    amqp,
+                    "");
+        }
+
         /// A message of a station.
         public Message(
                 int partition,
@@ -138,7 +176,8 @@ public record MessagesView(
                     delivery,
                     subject,
                     fields,
-                    null);
+                    null,
+                    "");
         }
 
         public static Builder builder() {
@@ -158,7 +197,8 @@ public record MessagesView(
                     .delivery(delivery)
                     .subject(subject)
                     .fields(fields)
-                    .amqp(amqp);
+                    .amqp(amqp)
+                    .topic(topic);
         }
 
         /// Builds a value of [Message].
@@ -175,6 +215,7 @@ public record MessagesView(
             private String subject = "";
             private @Nullable PayloadFields fields;
             private @Nullable AmqpProperties amqp;
+            private String topic = "";
 
             private Builder() {}
 
@@ -238,6 +279,11 @@ public record MessagesView(
                 return this;
             }
 
+            public Builder topic(String value) {
+                topic = value;
+                return this;
+            }
+
             public Message build() {
                 return new Message(
                         partition,
@@ -251,7 +297,8 @@ public record MessagesView(
                         delivery,
                         subject,
                         fields,
-                        amqp);
+                        amqp,
+                        topic);
             }
         }
     }

@@ -25,6 +25,7 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
     /// @param holdReason why it does not publish, such as a deleted author; `""` if it does
     /// @param payload base64 of its first 512 bytes; null if unknown, and for a longer Protobuf or Avro payload
     /// @param fields the payload decoded by the station's Protobuf or Avro schema; otherwise null
+    /// @param topic the MQTT topic of its messages; `""` for none, and in an ack-based station
     public record Schedule(
             int partition,
             long sequence,
@@ -37,10 +38,12 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
             String target,
             String holdReason,
             @Nullable String payload,
-            @Nullable PayloadFields fields) {
+            @Nullable PayloadFields fields,
+            String topic) {
         public Schedule {
             // Absent in the JSON of earlier releases.
             holdReason = Objects.requireNonNullElse(holdReason, "");
+            topic = Objects.requireNonNullElse(topic, "");
         }
 
         public Schedule(
@@ -79,7 +82,38 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
                     target,
                     holdReason,
                     null,
-                    null);
+                    null,
+                    "");
+        }
+
+        /// Without `topic`.
+        public Schedule(
+                int partition,
+                long sequence,
+                String schedule,
+                String timeZone,
+                @Nullable Long nextMillis,
+                long createdMillis,
+                long payloadBytes,
+                String subject,
+                String target,
+                String holdReason,
+                @Nullable String payload,
+                @Nullable PayloadFields fields) {
+            this(
+                    partition,
+                    sequence,
+                    schedule,
+                    timeZone,
+                    nextMillis,
+                    createdMillis,
+                    payloadBytes,
+                    subject,
+                    target,
+                    holdReason,
+                    payload,
+                    fields,
+                    "");
         }
 
         /// Whether it publishes a single message.
@@ -106,7 +140,8 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
                     target,
                     holdReason,
                     head,
-                    decoded);
+                    decoded,
+                    topic);
         }
 
         public MessagePlace place() {
@@ -140,6 +175,7 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
             private String holdReason = "";
             private @Nullable String payload;
             private @Nullable PayloadFields fields;
+            private String topic = "";
 
             private Builder() {}
 
@@ -203,6 +239,11 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
                 return this;
             }
 
+            public Builder topic(String value) {
+                topic = value;
+                return this;
+            }
+
             public Schedule build() {
                 return new Schedule(
                         partition,
@@ -216,7 +257,8 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
                         target,
                         holdReason,
                         payload,
-                        fields);
+                        fields,
+                        topic);
             }
         }
     }

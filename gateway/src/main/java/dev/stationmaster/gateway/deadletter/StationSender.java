@@ -86,8 +86,12 @@ final class StationSender implements LetterSender {
             byte[] payload = edited(edits, letter.payload());
             schemaCheck.accept(to, payload);
             int partition = router.route(letter, to, () -> payload).partition();
+            List<Map.Entry<String, String>> headers = headers(letter);
             TopicPlacement topic = TopicPlacement.of(
-                    Name.ofStation(to.name()).subject(partition), headers(letter), "", to.retentionType());
+                    Name.ofStation(to.name()).subject(partition),
+                    headers,
+                    TopicPlacement.keyAfterMove(headers, letter.station(), to.name()),
+                    to.retentionType());
             return link.publish(new Outgoing(topic.subject(), topic.headers(), payload), TIMEOUT);
         } catch (BrokerException | Refusal e) {
             return CompletableFuture.failedFuture(e);

@@ -129,10 +129,19 @@ final class MessageSender {
     }
 
     private static List<Map.Entry<String, String>> headers(ProduceRequest request, String idHeader, String user) {
-        String id = orEmpty(request.messageId());
+        List<Map.Entry<String, String>> headers = givenHeaders(request.headers(), request.messageId(), idHeader);
+        if (timing(request).schedules()
+                || headers.stream().anyMatch(header -> header.getKey().equals(TimingHeaders.SCHEDULE))) {
+            headers.add(Map.entry(TimingHeaders.AUTHOR, user));
+        }
+        return withTiming(headers, request.timing());
+    }
+
+    static List<Map.Entry<String, String>> givenHeaders(
+            @Nullable Map<String, String> given, @Nullable String messageId, String idHeader) {
+        String id = orEmpty(messageId);
         List<Map.Entry<String, String>> headers = new ArrayList<>();
-        Map<String, String> given = request.headers() == null ? Map.of() : request.headers();
-        given.forEach((name, value) -> {
+        Objects.requireNonNullElse(given, Map.<String, String>of()).forEach((name, value) -> {
             Outgoing.checkHeaderName(name);
             if (value == null) {
                 throw Refusal.invalid("Header " + name + " has no value (expected: a single line of text)");
@@ -146,11 +155,16 @@ final class MessageSender {
             headers.add(Map.entry(idHeader, id));
         }
         headers.removeIf(header -> header.getKey().equalsIgnoreCase(TimingHeaders.AUTHOR));
-        if (timing(request).schedules() || given.containsKey(TimingHeaders.SCHEDULE)) {
-            headers.add(Map.entry(TimingHeaders.AUTHOR, user));
-        }
+        return headers;
+    }
+
+    static List<Map.Entry<String, String>> withTiming(
+            List<Map.Entry<String, String>> headers, @Nullable MessageTiming timing) {
         try {
-            return TIMING.append(ResentHeaders.reconcile(headers), timing(request), Instant.now());
+            return TIMING.append(
+                    ResentHeaders.reconcile(headers),
+                    Objects.requireNonNullElse(timing, MessageTiming.NONE),
+                    Instant.now());
         } catch (InvalidInputException e) {
             throw Refusal.invalid(String.valueOf(e.getMessage()));
         }
@@ -161,12 +175,15 @@ final class MessageSender {
     }
 
     private static byte[] payload(ProduceRequest request) {
-        String text = request.text();
+        return payload(request.text(), request.payload());
+    }
+
+    static byte[] payload(@Nullable String text, @Nullable String base64) {
         if (text != null) {
             return text.getBytes(StandardCharsets.UTF_8);
         }
         try {
-            return Base64.getDecoder().decode(orEmpty(request.payload()));
+            return Base64.getDecoder().decode(orEmpty(base64));
         } catch (IllegalArgumentException _) {
             throw Refusal.invalid("'payload' is not valid base64; use 'text' for a plain-text payload");
         }

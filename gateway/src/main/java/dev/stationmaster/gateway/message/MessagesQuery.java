@@ -224,7 +224,8 @@ public final class MessagesQuery {
                 figures.map(one -> deliveries(one, message, deadFor)).orElse(List.of()),
                 StationsReply.isStream(station) ? message.stored().subject() : "",
                 fields.of(message).orElse(null),
-                message.amqp().orElse(null));
+                message.amqp().orElse(null),
+                message.topicIn(station));
     }
 
     private static List<MessagesView.Delivery> deliveries(

@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.message;
 import dev.stationmaster.engine.contract.ScheduleList;
 import dev.stationmaster.engine.contract.ScheduleListRequest;
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.message.MessageTopics;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.SchedulesView;
 import dev.stationmaster.gateway.station.StationAdmin;
@@ -54,7 +55,7 @@ public final class SchedulesQuery {
             throw cursors.getFirst().failure().orElseThrow();
         }
         return new SchedulesView(
-                decode(station, merge(cursors, offset, depth, StationsReply.isStream(station.name()))),
+                decode(station, merge(cursors, offset, depth, station.name())),
                 cursors.stream().mapToLong(ScheduleCursor::total).sum(),
                 cursors.stream()
                         .filter(cursor -> cursor.failure().isPresent())
@@ -94,7 +95,7 @@ public final class SchedulesQuery {
     }
 
     private static List<SchedulesView.Schedule> merge(
-            List<ScheduleCursor> cursors, int fromInclusive, int toExclusive, boolean isStream) {
+            List<ScheduleCursor> cursors, int fromInclusive, int toExclusive, String station) {
         PriorityQueue<ScheduleCursor> queue = new PriorityQueue<>(ScheduleCursor.BY_NEXT_TIME);
         cursors.stream().filter(ScheduleCursor::hasNext).forEach(queue::add);
         List<SchedulesView.Schedule> page = new ArrayList<>();
@@ -102,7 +103,7 @@ public final class SchedulesQuery {
             ScheduleCursor cursor = queue.remove();
             ScheduleList.Entry entry = cursor.next();
             if (position >= fromInclusive) {
-                page.add(view(cursor.partition(), entry, isStream));
+                page.add(view(cursor.partition(), entry, station));
             }
             if (cursor.hasNext()) {
                 queue.add(cursor);
@@ -111,7 +112,8 @@ public final class SchedulesQuery {
         return page;
     }
 
-    private static SchedulesView.Schedule view(int partition, ScheduleList.Entry entry, boolean isStream) {
+    private static SchedulesView.Schedule view(int partition, ScheduleList.Entry entry, String station) {
+        boolean isStream = StationsReply.isStream(station);
         return SchedulesView.Schedule.builder()
                 .partition(partition)
                 .sequence(entry.sequence())
@@ -122,6 +124,11 @@ public final class SchedulesQuery {
                 .payloadBytes(entry.payloadBytes())
                 .subject(isStream ? entry.subject() : "")
                 .target(isStream ? entry.target() : "")
+                .topic(
+                        isStream
+                                ? ""
+                                : MessageTopics.ofSubject(station, entry.target())
+                                        .orElse(""))
                 .holdReason(entry.holdReason())
                 .payload(entry.payload())
                 .build();

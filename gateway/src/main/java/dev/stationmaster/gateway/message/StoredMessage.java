@@ -2,9 +2,13 @@ package dev.stationmaster.gateway.message;
 
 import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.engine.contract.BrowsePage;
+import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.input.Instants;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderText;
+import dev.stationmaster.engine.message.MessageTopics;
+import dev.stationmaster.engine.message.TopicKeys;
+import dev.stationmaster.gateway.sdk.TopicPlacement;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -67,6 +71,17 @@ public record StoredMessage(int partition, BrowsePage.Message stored) {
     /// Empty unless an AMQP client published it.
     public Optional<AmqpProperties> amqp() {
         return AmqpProperties.decode(header(AmqpProperties.HEADER));
+    }
+
+    /// Its whole MQTT topic; `""` unless it has a topic key.
+    public String topicIn(String station) {
+        if (StationsReply.isStream(station)) {
+            return "";
+        }
+        return MessageTopics.ofSubject(station, stored.subject())
+                .orElseGet(() -> header(TopicPlacement.TOPIC).isEmpty()
+                        ? ""
+                        : MessageTopics.ofKey(station, TopicKeys.unescape(header(TopicPlacement.KEY))));
     }
 
     public String connectionId() {

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.sdk;
 
+import dev.stationmaster.engine.message.MessageTopics;
 import dev.stationmaster.engine.message.TopicKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,10 +10,10 @@ import java.util.Optional;
 /// The subject and headers with which a message reaches the MQTT subscribers of its key, as if a broker's own protocol
 /// servers had stored it.
 public record TopicPlacement(String subject, List<Map.Entry<String, String>> headers) {
-    private static final String KEY = "sm-key";
+    public static final String KEY = "sm-key";
 
     /// Marks a topic key that the subject does not hold.
-    private static final String TOPIC = "sm-topic";
+    public static final String TOPIC = "sm-topic";
 
     /// Leaves room in the protocol line of a publish, which has 4 KiB.
     private static final int TOKENS_LENGTH_MAX = 3072;
@@ -36,6 +37,17 @@ public record TopicPlacement(String subject, List<Map.Entry<String, String>> hea
             return new TopicPlacement(subject, keyed);
         }
         return new TopicPlacement(subject + "." + tokens, keyed);
+    }
+
+    /// The key under which a message keeps its topic when it moves to the station that takes this topic, or to the
+    /// default station; `""` if its key stays.
+    public static String keyAfterMove(List<Map.Entry<String, String>> headers, String from, String to) {
+        String topic =
+                storedKey(headers).map(key -> MessageTopics.ofKey(from, key)).orElse("");
+        if (to.equals(MessageTopics.DEFAULT_STATION)) {
+            return topic;
+        }
+        return topic.startsWith(to + "/") ? topic.substring(to.length() + 1) : "";
     }
 
     /// Whether [#of] needs the station's retention type.

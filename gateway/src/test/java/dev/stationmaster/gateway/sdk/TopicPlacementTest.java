@@ -26,6 +26,13 @@ class TopicPlacementTest {
     }
 
     @Test
+    void aMovedMessageKeepsItsWholeTopicWhereTheTargetCanHoldIt() {
+        assertThat(TopicPlacement.keyAfterMove(List.of(KEY), "mqtt", "hall")).isEqualTo("v1.2");
+        assertThat(TopicPlacement.keyAfterMove(List.of(KEY), "home", "mqtt")).isEqualTo("home/hall/v1.2");
+        assertThat(TopicPlacement.keyAfterMove(List.of(KEY), "home", "hall")).isEmpty();
+    }
+
+    @Test
     void aKeyWithAWildcardIsNoTopic() {
         assertThat(TopicPlacement.of(SUBJECT, List.of(), "order#1", "messages"))
                 .isEqualTo(new TopicPlacement(SUBJECT, List.of()));

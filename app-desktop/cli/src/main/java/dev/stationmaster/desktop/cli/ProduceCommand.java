@@ -40,13 +40,15 @@ import picocli.CommandLine.Parameters;
         name = "produce",
         mixinStandardHelpOptions = true,
         description = {
-            "Send a message, a file, or each line of standard input to a station.",
+            "Send a message, a file, or each line of standard input to a station or an MQTT topic.",
             "Standard input is read as UTF-8 or UTF-16 text and sent as UTF-8. Byte-order marks, line endings and trailing blank lines are removed."
         })
 final class ProduceCommand implements Callable<Integer> {
     private static final String PRODUCER = "stationmaster-cli";
     private static final int IN_FLIGHT_MAX = 512;
     private static final long IN_FLIGHT_BYTES_MAX = 16L * 1024 * 1024;
+    /// Bounds what is read; the cluster applies its own limit.
+    private static final long TOPIC_PAYLOAD_BYTES_MAX = 64L * 1024 * 1024;
 
     @Mixin
     private final Remote remote = new Remote();
@@ -54,9 +56,9 @@ final class ProduceCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "STATION",
-            converter = QueueArgument.class,
-            description = "Station name. The station is created if it does not exist.")
-    private String station = "";
+            arity = "0..1",
+            description = "Station name. The station is created if it does not exist. Leave it out with --topic.")
+    private @Nullable String firstOperand;
 
     @Parameters(
             index = "1",
@@ -84,12 +86,25 @@ final class ProduceCommand implements Callable<Integer> {
                     "Choose the partition by this partition key. Messages with the same key go to the same partition.")
     private @Nullable String key;
 
+    @Option(
+            names = "--topic",
+            paramLabel = "TOPIC",
+            description =
+                    "Publish to this MQTT topic, such as devices/d1/set, instead of a station. Needs a management user.")
+    private @Nullable String topic;
+
+    @Option(
+            names = "--retain",
+            description = "With --topic: keep it as the retained message. An empty one clears that.")
+    private boolean retains;
+
     @Mixin
     private final TimingOptions timing = new TimingOptions();
 
     private record InFlight(CompletableFuture<PublishAck> ack, int bytes) {}
 
     private final Queue<InFlight> inFlight = new ArrayDeque<>();
+    private String station = "";
     private long inFlightBytes;
     private long stored;
     private String retentionType = "";
@@ -97,6 +112,14 @@ final class ProduceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        if (topic != null) {
+            return sendToTopic(topic);
+        }
+        if (firstOperand == null || retains) {
+            throw ClusterException.wrongUsage(
+                    retains ? "--retain requires --topic" : "Missing required parameter: 'STATION', or --topic");
+        }
+        station = QueueArgument.resolve(firstOperand, remote);
         input.validate(message);
         if (key != null && partition != null) {
             throw ClusterException.wrongUsage("--key and --partition cannot be combined");
@@ -104,7 +127,7 @@ final class ProduceCommand implements Callable<Integer> {
         List<Map.Entry<String, String>> given = timing.append(input.headers());
         try (StationClient client = remote.brokers()) {
             long bytesMax = client.connection().getServerInfo().getMaxPayload();
-            Iterator<byte[]> payloads = input.payloads(message, System.in, bytesMax);
+            Iterator<byte[]> payloads = payloads(message, bytesMax);
             // Invalid headers must not create the station.
             headers(given, client);
             List<Integer> partitions = partitions(client.createProducer(station, PRODUCER));
@@ -113,14 +136,55 @@ final class ProduceCommand implements Callable<Integer> {
             }
             send(payloads, given, partitions, client);
             client.destroyProducer(station, PRODUCER);
-        } catch (InputLines.LineTooLongException cause) {
-            throw ClusterException.failed("SM-MESSAGE-TOO-LARGE", cause.getMessage() + storedSoFar());
-        } catch (InputLines.EncodingException cause) {
-            throw new InvalidInputException(
-                    cause.getMessage() + ", or use --binary to send it unchanged" + storedSoFar(), cause);
+        } catch (InputLines.LineTooLongException | InputLines.EncodingException cause) {
+            throw inputFailure(cause);
         }
         say();
         return 0;
+    }
+
+    private int sendToTopic(String name) {
+        if (message != null || key != null || partition != null) {
+            throw ClusterException.wrongUsage("--topic cannot be combined with STATION, --key or --partition");
+        }
+        input.validate(firstOperand);
+        TopicProducer producer = new TopicProducer(remote, name, retains);
+        try {
+            producer.send(
+                    payloads(firstOperand, TOPIC_PAYLOAD_BYTES_MAX),
+                    () -> timing.append(input.headers()),
+                    timing.schedules());
+        } catch (InputLines.LineTooLongException | InputLines.EncodingException cause) {
+            stored = producer.stored();
+            throw inputFailure(cause);
+        }
+        return 0;
+    }
+
+    private RuntimeException inputFailure(RuntimeException cause) {
+        return cause instanceof InputLines.LineTooLongException
+                ? ClusterException.failed("SM-MESSAGE-TOO-LARGE", cause.getMessage() + storedSoFar())
+                : new InvalidInputException(
+                        cause.getMessage() + ", or use --binary to send it unchanged" + storedSoFar(), cause);
+    }
+
+    private Iterator<byte[]> payloads(@Nullable String given, long bytesMax) {
+        Iterator<byte[]> read = input.payloads(given, System.in, bytesMax);
+        return new Iterator<>() {
+            private long number;
+
+            @Override
+            public boolean hasNext() {
+                return read.hasNext();
+            }
+
+            @Override
+            public byte[] next() {
+                return isTemplate
+                        ? MessageTemplate.of(read.next(), Clock.systemUTC()).fill(++number)
+                        : read.next();
+            }
+        };
     }
 
     private void send(
@@ -135,9 +199,7 @@ final class ProduceCommand implements Callable<Integer> {
         long bytesMax = client.connection().getServerInfo().getMaxPayload();
         try {
             for (long sent = 0; payloads.hasNext(); sent++) {
-                byte[] payload = isTemplate
-                        ? MessageTemplate.of(payloads.next(), Clock.systemUTC()).fill(sent + 1)
-                        : payloads.next();
+                byte[] payload = payloads.next();
                 Headers headers = timing.isRelative() ? headers(timing.append(input.headers()), client) : common;
                 int bytes = payload.length + headers.serializedLength();
                 if (bytes > bytesMax) {

@@ -49,6 +49,14 @@ final class QueueArgument implements ITypeConverter<String> {
         StationName.setQueues(resolved);
     }
 
+    /// For an operand that names a station only with some options.
+    static String resolve(String name, Remote remote) {
+        List<QueueName> resolved = new ArrayList<>();
+        String station = station(name, remote, resolved);
+        StationName.setQueues(resolved);
+        return station;
+    }
+
     private static void resolve(ArgSpec argument, Remote remote, List<QueueName> resolved) {
         Object value = argument.getValue();
         if (value instanceof List<?> names) {

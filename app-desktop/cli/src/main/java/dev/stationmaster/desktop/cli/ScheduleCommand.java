@@ -170,6 +170,8 @@ final class ScheduleCommand extends CommandGroup {
                 schedule.holdReason().isEmpty() ? time : "held",
                 TypedValues.formatTime(schedule.createdMillis()),
                 schedule.payloadBytes(),
-                schedule.describe() + (schedule.target().isEmpty() ? "" : " to " + schedule.target()));
+                schedule.describe()
+                        + (schedule.target().isEmpty() ? "" : " to " + schedule.target())
+                        + (schedule.topic().isEmpty() ? "" : " to topic " + schedule.topic()));
     }
 }

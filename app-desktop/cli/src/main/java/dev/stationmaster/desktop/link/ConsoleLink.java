@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.link;
 
+import dev.stationmaster.engine.contract.MqttPublishRequest;
 import dev.stationmaster.gateway.contract.ActivityView;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
@@ -47,6 +48,7 @@ import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.contract.StreamChange;
 import dev.stationmaster.gateway.contract.StreamLimits;
+import dev.stationmaster.gateway.contract.TopicPublishRequest;
 import dev.stationmaster.gateway.contract.UndoneView;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
@@ -97,6 +99,8 @@ public interface ConsoleLink {
     ConnectionsLink connections();
 
     ExchangesLink exchanges();
+
+    MqttPublishRequest.Published publish(TopicPublishRequest request);
 
     ClusterView cluster();
 

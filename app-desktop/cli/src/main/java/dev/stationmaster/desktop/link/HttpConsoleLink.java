@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.link;
 
+import dev.stationmaster.engine.contract.MqttPublishRequest;
 import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.gateway.api.DeadLetterEndpoints;
@@ -7,6 +8,7 @@ import dev.stationmaster.gateway.api.GroupEndpoints;
 import dev.stationmaster.gateway.api.HistoryEndpoints;
 import dev.stationmaster.gateway.api.JobEndpoints;
 import dev.stationmaster.gateway.api.MessageEndpoints;
+import dev.stationmaster.gateway.api.MqttPublishEndpoints;
 import dev.stationmaster.gateway.api.NotificationEndpoints;
 import dev.stationmaster.gateway.api.ScheduleEndpoints;
 import dev.stationmaster.gateway.api.SchemaEndpoints;
@@ -59,6 +61,7 @@ import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.contract.StreamChange;
 import dev.stationmaster.gateway.contract.StreamLimits;
+import dev.stationmaster.gateway.contract.TopicPublishRequest;
 import dev.stationmaster.gateway.contract.UndoneView;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
@@ -98,6 +101,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public ConnectionsLink connections() {
         return new HttpConnectionsLink(api);
+    }
+
+    @Override
+    public MqttPublishRequest.Published publish(TopicPublishRequest request) {
+        return api.send(MqttPublishEndpoints.PUBLISH.call().body(request));
     }
 
     @Override

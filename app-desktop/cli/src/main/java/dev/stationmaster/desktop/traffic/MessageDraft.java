@@ -12,8 +12,17 @@ import java.util.stream.Stream;
 /// @param key the partition key; `""` for none, like `messageId` and `subject`
 /// @param partition 0 to let the gateway choose
 /// @param subject only for a NATS stream
+/// @param topic an MQTT topic, which replaces the station, `key` and `partition`
+/// @param retain only with a topic
 public record MessageDraft(
-        String text, Map<String, String> headers, String key, String messageId, int partition, String subject) {
+        String text,
+        Map<String, String> headers,
+        String key,
+        String messageId,
+        int partition,
+        String subject,
+        String topic,
+        boolean retain) {
 
     public MessageDraft {
         text = Objects.requireNonNullElse(text, "");
@@ -21,6 +30,13 @@ public record MessageDraft(
         key = Objects.requireNonNullElse(key, "");
         messageId = Objects.requireNonNullElse(messageId, "");
         subject = Objects.requireNonNullElse(subject, "");
+        topic = Objects.requireNonNullElse(topic, "");
+    }
+
+    /// Without a topic.
+    public MessageDraft(
+            String text, Map<String, String> headers, String key, String messageId, int partition, String subject) {
+        this(text, headers, key, messageId, partition, subject, "", false);
     }
 
     /// A message that has only a payload.
@@ -30,7 +46,7 @@ public record MessageDraft(
 
     /// Every text besides the payload and the header names.
     public Stream<String> attributes() {
-        return Stream.concat(Stream.of(key, messageId, subject), headers.values().stream());
+        return Stream.concat(Stream.of(key, messageId, subject, topic), headers.values().stream());
     }
 
     /// Applies `change` to the payload and to each of the [#attributes].
@@ -43,6 +59,8 @@ public record MessageDraft(
                 change.apply(key),
                 change.apply(messageId),
                 partition,
-                change.apply(subject));
+                change.apply(subject),
+                change.apply(topic),
+                retain);
     }
 }

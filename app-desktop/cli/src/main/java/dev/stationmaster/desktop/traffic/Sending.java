@@ -2,8 +2,10 @@ package dev.stationmaster.desktop.traffic;
 
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.LinkException;
+import dev.stationmaster.engine.contract.MqttPublishRequest.Published;
 import dev.stationmaster.gateway.contract.MessageTiming;
 import dev.stationmaster.gateway.contract.ProduceRequest;
+import dev.stationmaster.gateway.contract.TopicPublishRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Map;
@@ -24,7 +26,14 @@ public record Sending(MessageDraft draft, boolean isTemplate, int times, int per
 
     public Sending withHeaders(Map<String, String> headers) {
         MessageDraft changed = new MessageDraft(
-                draft.text(), headers, draft.key(), draft.messageId(), draft.partition(), draft.subject());
+                draft.text(),
+                headers,
+                draft.key(),
+                draft.messageId(),
+                draft.partition(),
+                draft.subject(),
+                draft.topic(),
+                draft.retain());
         return new Sending(changed, isTemplate, times, perSecond, timing);
     }
 
@@ -41,13 +50,13 @@ public record Sending(MessageDraft draft, boolean isTemplate, int times, int per
     }
 
     /// Sends them one after the other and returns where the last one is stored. Stops at the first duplicate.
-    public ProduceRequest.Produced to(ConsoleLink cluster, String station, Clock clock, ProgressListener progress)
+    public Published to(ConsoleLink cluster, String station, Clock clock, ProgressListener progress)
             throws InterruptedException {
         long begun = System.nanoTime();
         for (int number = 1; ; number++) {
-            ProduceRequest.Produced stored;
+            Published stored;
             try {
-                stored = cluster.produce(station, request(message(number, clock), number > 1));
+                stored = send(cluster, station, message(number, clock), number > 1);
             } catch (LinkException failure) {
                 throw number == 1 ? failure : brokenOff(failure, number - 1);
             }
@@ -58,6 +67,22 @@ public record Sending(MessageDraft draft, boolean isTemplate, int times, int per
             long due = begun + number * TimeUnit.SECONDS.toNanos(1) / perSecond;
             TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
         }
+    }
+
+    private Published send(ConsoleLink cluster, String station, MessageDraft message, boolean isRepeated) {
+        if (!draft.topic().isEmpty()) {
+            return cluster.publish(new TopicPublishRequest(
+                    message.topic(),
+                    message.retain(),
+                    null,
+                    message.text(),
+                    message.headers(),
+                    emptyToNull(message.messageId()),
+                    timing.equals(MessageTiming.NONE) ? null : timing,
+                    isRepeated));
+        }
+        ProduceRequest.Produced stored = cluster.produce(station, request(message, isRepeated));
+        return new Published(station, stored.partition(), stored.sequence(), stored.duplicate());
     }
 
     private ProduceRequest request(MessageDraft message, boolean isRepeated) {

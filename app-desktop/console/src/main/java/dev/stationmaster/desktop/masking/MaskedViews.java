@@ -100,7 +100,8 @@ public final class MaskedViews {
                 message.delivery(),
                 message.subject(),
                 fields(message.fields()),
-                amqp(message.amqp()));
+                amqp(message.amqp()),
+                message.topic());
     }
 
     private SchedulesView.Schedule schedule(SchedulesView.Schedule schedule) {

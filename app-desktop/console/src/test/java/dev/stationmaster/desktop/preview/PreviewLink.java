@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.link.ExportSpan;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.MessageQuery;
 import dev.stationmaster.desktop.link.TroubleshootingLink;
+import dev.stationmaster.engine.contract.MqttPublishRequest;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.contract.filter.Candidate;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
@@ -65,6 +66,7 @@ import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.contract.StreamChange;
 import dev.stationmaster.gateway.contract.StreamLimits;
+import dev.stationmaster.gateway.contract.TopicPublishRequest;
 import dev.stationmaster.gateway.contract.UndoneView;
 import dev.stationmaster.gateway.contract.UserKind;
 import dev.stationmaster.gateway.contract.UserRequest;
@@ -567,6 +569,12 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public PreviewConnections connections() {
         return connections;
+    }
+
+    @Override
+    public MqttPublishRequest.Published publish(TopicPublishRequest request) {
+        answer("publish " + request.topic());
+        return new MqttPublishRequest.Published("mqtt", 1, 1, false);
     }
 
     @Override

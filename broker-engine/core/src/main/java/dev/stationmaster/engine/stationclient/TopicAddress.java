@@ -1,14 +1,14 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.message.MessageTopics;
 import java.util.Optional;
 
 /// Where a topic's messages are stored: `sensors/room1/temp` is the key `room1/temp` of station `sensors`, if that
 /// exists; otherwise the whole topic is a key of station [#DEFAULT_STATION].
 public record TopicAddress(String station, Optional<String> key) {
-    public static final String DEFAULT_STATION = "mqtt";
+    public static final String DEFAULT_STATION = MessageTopics.DEFAULT_STATION;
 
     public String topic() {
-        return key.map(levels -> station.equals(DEFAULT_STATION) ? levels : station + "/" + levels)
-                .orElse(station);
+        return key.map(levels -> MessageTopics.ofKey(station, levels)).orElse(station);
     }
 }

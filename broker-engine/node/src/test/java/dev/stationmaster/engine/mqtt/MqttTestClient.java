@@ -50,9 +50,9 @@ public final class MqttTestClient implements AutoCloseable {
     private final byte[] chunk = new byte[64 * 1024];
     private int lastPacketId;
 
-    record Received(
+    public record Received(
             String topic, byte[] payload, int qos, boolean retain, boolean dup, int id, MqttProperties properties) {
-        String text() {
+        public String text() {
             return new String(payload, StandardCharsets.UTF_8);
         }
     }
@@ -152,14 +152,14 @@ public final class MqttTestClient implements AutoCloseable {
         next(MqttMessageType.UNSUBACK);
     }
 
-    void reply(MqttMessageType type, int packetId, int code) throws IOException {
+    public void reply(MqttMessageType type, int packetId, int code) throws IOException {
         MqttQoS flags = type == MqttMessageType.PUBREL ? MqttQoS.AT_LEAST_ONCE : MqttQoS.AT_MOST_ONCE;
         send(new MqttMessage(
                 new MqttFixedHeader(type, false, flags, false, 0),
                 new MqttPubReplyMessageVariableHeader(packetId, (byte) code, MqttProperties.NO_PROPERTIES)));
     }
 
-    Received receive() throws IOException {
+    public Received receive() throws IOException {
         return received(next(MqttMessageType.PUBLISH));
     }
 
@@ -182,7 +182,7 @@ public final class MqttTestClient implements AutoCloseable {
         return texts;
     }
 
-    void acknowledge(Received message) throws IOException {
+    public void acknowledge(Received message) throws IOException {
         if (message.qos() == 1) {
             reply(MqttMessageType.PUBACK, message.id(), 0);
         } else if (message.qos() == 2) {
@@ -202,13 +202,13 @@ public final class MqttTestClient implements AutoCloseable {
     }
 
     /// Sends DISCONNECT, and waits for the server to close.
-    void disconnect() throws IOException {
+    public void disconnect() throws IOException {
         send(MqttMessage.DISCONNECT);
         awaitClose();
     }
 
     /// @return the reason code of the server's DISCONNECT; -1 if it closed without one
-    int awaitClose() throws IOException {
+    public int awaitClose() throws IOException {
         try {
             return code(next(MqttMessageType.DISCONNECT));
         } catch (EOFException | SocketException _) {

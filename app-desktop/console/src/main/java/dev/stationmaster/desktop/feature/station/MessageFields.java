@@ -6,11 +6,15 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.traffic.MessageDraft;
+import dev.stationmaster.engine.message.MessageTopics;
 import dev.stationmaster.gateway.contract.MessageTiming;
 import dev.stationmaster.gateway.contract.StationView;
 import java.util.List;
 import java.util.stream.IntStream;
+import javafx.geometry.Insets;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Control;
 import javafx.scene.control.Label;
@@ -18,10 +22,11 @@ import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The input fields of a message: payload, headers and ID, and key and partition for a station or the subject for a
-/// NATS stream.
+/// The input fields of a message: payload, headers and ID, and key, partition or MQTT topic for a station or the
+/// subject for a NATS stream.
 final class MessageFields {
     private static final int AUTOMATIC = 0;
 
@@ -30,6 +35,8 @@ final class MessageFields {
     private final TextField key = new TextField();
     private final TextField messageId = new TextField();
     private final TextField subject = new TextField();
+    private final TextField topic = new TextField();
+    private final CheckBox retain = new CheckBox(t("station.send.retain"));
     private final ComboBox<Integer> partition = new ComboBox<>();
     private final TimingFields timing;
     private final VBox attributes;
@@ -49,13 +56,8 @@ final class MessageFields {
         partition.getItems().add(AUTOMATIC);
         partition.setValue(AUTOMATIC);
         life.follow(station.stateProperty(), state -> state.best().ifPresent(this::offerPartitions));
-        life.follow(key.textProperty(), text -> {
-            // The key determines the partition.
-            partition.setDisable(!text.isEmpty());
-            if (!text.isEmpty()) {
-                partition.setValue(AUTOMATIC);
-            }
-        });
+        life.follow(key.textProperty(), _ -> disableUnused());
+        life.follow(topic.textProperty(), _ -> disableUnused());
         Node id = labeled("send-id", t("station.send.id"), messageId);
         HBox row = StationName.isStream(station.name())
                 ? new HBox(10, labeled("send-subject", t("station.send.subject"), subject), id)
@@ -66,6 +68,30 @@ final class MessageFields {
                         id);
         timing = new TimingFields(life, !StationName.isStream(station.name()));
         attributes = new VBox(8, labeled("send-headers", t("station.send.headers"), headers), row, timing.node());
+        if (!StationName.isStream(station.name())) {
+            attributes.getChildren().add(2, topicRow(station.name()));
+        }
+    }
+
+    private Node topicRow(String station) {
+        topic.setPromptText(t("station.send.topic.prompt", MessageTopics.ofKey(station, "devices/d1/set")));
+        retain.setId("send-retain");
+        retain.setMinWidth(Region.USE_PREF_SIZE);
+        HBox.setMargin(retain, new Insets(0, 0, 6, 0));
+        HBox row = new HBox(10, labeled("send-topic", t("station.send.topic"), topic), retain);
+        row.setAlignment(Pos.BOTTOM_LEFT);
+        return row;
+    }
+
+    /// The topic determines the key, and the key the partition.
+    private void disableUnused() {
+        boolean hasTopic = !topic.getText().isEmpty();
+        key.setDisable(hasTopic);
+        retain.setDisable(!hasTopic);
+        partition.setDisable(hasTopic || !key.getText().isEmpty());
+        if (partition.isDisable()) {
+            partition.setValue(AUTOMATIC);
+        }
     }
 
     Node body() {
@@ -78,9 +104,10 @@ final class MessageFields {
     }
 
     void onChange(Lifetime life, Runnable changed) {
-        List.of(body, headers, key, messageId, subject)
+        List.of(body, headers, key, messageId, subject, topic)
                 .forEach(field -> life.follow(field.textProperty(), _ -> changed.run()));
         life.follow(partition.valueProperty(), _ -> changed.run());
+        life.follow(retain.selectedProperty(), _ -> changed.run());
         timing.onChange(life, changed);
     }
 
@@ -92,16 +119,20 @@ final class MessageFields {
         key.setText(message.key());
         messageId.setText(message.messageId());
         subject.setText(message.subject());
+        topic.setText(message.topic());
+        retain.setSelected(message.retain());
     }
 
     MessageDraft draft() {
         return new MessageDraft(
                 body.getText(),
                 HeaderLines.parse(headers.getText()).headers(),
-                key.getText(),
+                key.isDisable() ? "" : key.getText(),
                 messageId.getText().strip(),
                 partition.getValue(),
-                subject.getText().strip());
+                subject.getText().strip(),
+                topic.getText(),
+                retain.isSelected() && !retain.isDisable());
     }
 
     MessageTiming timing() {

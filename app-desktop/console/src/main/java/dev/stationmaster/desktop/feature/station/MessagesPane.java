@@ -82,6 +82,8 @@ final class MessagesPane {
     private List<String> fields = List.of();
     /// A time without a day is one of today.
     private boolean showsDays;
+    /// Set by the first message that has one.
+    private boolean showsTopics;
     private List<StationView.Partition> partitions = List.of();
 
     /// @param sendAgain offers a message to be changed and sent; empty where messages are not sent from here
@@ -220,7 +222,10 @@ final class MessagesPane {
         ZoneId zone = Figures.zone();
         long todayMillis = LocalDate.now(zone).atStartOfDay(zone).toInstant().toEpochMilli();
         boolean hasOlder = view.messages().stream().anyMatch(message -> message.storedMillis() < todayMillis);
-        if (!wanted.equals(fields) || hasOlder != showsDays) {
+        boolean hasTopics = showsTopics
+                || view.messages().stream().anyMatch(message -> !message.topic().isEmpty());
+        if (!wanted.equals(fields) || hasOlder != showsDays || hasTopics != showsTopics) {
+            showsTopics = hasTopics;
             showsDays = hasOlder;
             fields = wanted;
             columns();
@@ -367,6 +372,11 @@ final class MessagesPane {
                 source,
                 size,
                 delivery));
+        if (showsTopics) {
+            columns.add(
+                    columns.indexOf(source),
+                    Tables.text(t("messages.topic"), 130, row -> VisibleText.line(row.topic()), "mono"));
+        }
         List<String> chosen = chooser.chosen();
         Stream.concat(chosen.stream(), fields.stream().limit(FIELDS_MAX))
                 .distinct()

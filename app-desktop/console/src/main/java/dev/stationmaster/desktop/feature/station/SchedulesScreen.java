@@ -30,6 +30,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -51,6 +52,8 @@ final class SchedulesScreen implements TabScreen {
     private final ObservableValue<@Nullable Deed> cancel;
     private final ObservableValue<@Nullable Deed> send;
     private final Region root;
+    private final TableColumn<Schedule, Schedule> topic =
+            Tables.text(t("messages.topic"), 130, row -> VisibleText.line(row.topic()), "mono");
     private boolean isUpdating;
 
     /// @param compose opens the send dialog
@@ -189,6 +192,10 @@ final class SchedulesScreen implements TabScreen {
     }
 
     private void show(SchedulesModel.Page page) {
+        if (!table.getColumns().contains(topic)
+                && page.view().schedules().stream().anyMatch(row -> !row.topic().isEmpty())) {
+            table.getColumns().add(3, topic);
+        }
         // Replacing the rows clears the selection for a moment, which would load the message again.
         isUpdating = true;
         Tables.update(table, page.view().schedules(), Schedule::place);

@@ -175,6 +175,7 @@ final class SendDialog {
         String partition = message.partition() == 0 ? "" : t("station.send.kept.partition", message.partition());
         String line = Stream.of(
                         message.subject(),
+                        message.topic(),
                         message.key(),
                         partition,
                         message.text(),

@@ -13,9 +13,9 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.traffic.MessageDraft;
 import dev.stationmaster.desktop.traffic.Sending;
+import dev.stationmaster.engine.contract.MqttPublishRequest.Published;
 import dev.stationmaster.gateway.broker.TimingHeaders;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
-import dev.stationmaster.gateway.contract.ProduceRequest.Produced;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -113,13 +113,17 @@ final class SendMessage {
                 || draft.headers().keySet().stream().anyMatch(name -> name.contains("="))) {
             return Optional.empty();
         }
-        List<String> arguments = new ArrayList<>(List.of(station, draft.text()));
+        boolean hasTopic = !draft.topic().isEmpty();
+        List<String> arguments =
+                new ArrayList<>(List.of(hasTopic ? "--topic=" + draft.topic() : station, draft.text()));
         draft.headers().forEach((name, value) -> arguments.add("--header=" + name + "=" + value));
         if (!draft.messageId().isEmpty()) {
             arguments.add("--header=msg-id=" + draft.messageId());
         }
         String key = draft.key().isEmpty() ? draft.messageId() : draft.key();
-        if (draft.partition() != 0) {
+        if (hasTopic) {
+            arguments.addAll(draft.retain() ? List.of("--retain") : List.of());
+        } else if (draft.partition() != 0) {
             arguments.add("--partition=" + draft.partition());
         } else if (!key.isEmpty()) {
             arguments.add("--key=" + key);
@@ -140,11 +144,13 @@ final class SendMessage {
             return;
         }
         desk.dialogs().close();
-        desk.navigator().go(destination(sending));
+        if (sending.draft().topic().isEmpty()) {
+            desk.navigator().go(destination(sending, model.name()));
+        }
         model.repeat(sending, last -> onAllSent(sending, last), desk.notices()::failed);
     }
 
-    private void onAllSent(Sending sending, Produced last) {
+    private void onAllSent(Sending sending, Published last) {
         if (last.duplicate()) {
             desk.notices().warn(describe("station.sent.stopped", last));
         } else {
@@ -152,33 +158,37 @@ final class SendMessage {
                     .done(t(
                             schedules(sending) ? "station.scheduled.all" : "station.sent.all",
                             sending.times(),
-                            StationName.of(model.name())));
+                            StationName.of(last.station())));
         }
     }
 
-    private void onSent(Sending sending, Produced stored) {
+    private void onSent(Sending sending, Published stored) {
         desk.dialogs().close();
+        if (stored.sequence() == 0) {
+            desk.notices().done(t("station.sent.cleared"));
+            return;
+        }
         if (stored.duplicate()) {
             desk.notices().warn(describe("station.sent.duplicate", stored));
         } else {
             desk.notices().done(describe(schedules(sending) ? "station.scheduled" : "station.sent", stored));
         }
-        if (!schedules(sending)) {
+        if (!schedules(sending) && stored.station().equals(model.name())) {
             messages.showNewest(stored.partition(), stored.sequence());
         }
-        desk.navigator().go(destination(sending));
+        desk.navigator().go(destination(sending, stored.station()));
     }
 
     /// The tab that shows what was sent.
-    private Place destination(Sending sending) {
-        return schedules(sending) ? new Place.Scheduled(model.name()) : Place.Messages.newest(model.name());
+    private static Place destination(Sending sending, String station) {
+        return schedules(sending) ? new Place.Scheduled(station) : Place.Messages.newest(station);
     }
 
     private static boolean schedules(Sending sending) {
         return sending.timing().schedules() || sending.draft().headers().containsKey(TimingHeaders.SCHEDULE);
     }
 
-    private String describe(String key, Produced stored) {
-        return t(key, StationName.of(model.name()), stored.partition(), Figures.count(stored.sequence()));
+    private static String describe(String key, Published stored) {
+        return t(key, StationName.of(stored.station()), stored.partition(), Figures.count(stored.sequence()));
     }
 }

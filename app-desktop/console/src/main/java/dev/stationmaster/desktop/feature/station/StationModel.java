@@ -7,7 +7,7 @@ import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.TaskRunner;
 import dev.stationmaster.desktop.traffic.Sending;
-import dev.stationmaster.gateway.contract.ProduceRequest;
+import dev.stationmaster.engine.contract.MqttPublishRequest.Published;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Clock;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class StationModel extends LiveModel<StationView> {
     }
 
     /// Publishes one message, once for any number of clicks.
-    void send(Sending message, Consumer<ProduceRequest.Produced> done, Consumer<Throwable> failed) {
+    void send(Sending message, Consumer<Published> done, Consumer<Throwable> failed) {
         if (!sending) {
             sending = true;
             run(BackgroundTask.quiet("send to " + name, work(message)), done, failed, () -> sending = false);
@@ -48,20 +48,17 @@ public final class StationModel extends LiveModel<StationView> {
     }
 
     /// Publishes many, as a task that can be cancelled.
-    void repeat(Sending messages, Consumer<ProduceRequest.Produced> done, Consumer<Throwable> failed) {
+    void repeat(Sending messages, Consumer<Published> done, Consumer<Throwable> failed) {
         run(BackgroundTask.shown(t("station.send.task", name), work(messages)), done, failed, () -> {});
     }
 
-    private BackgroundTask.Work<ProduceRequest.Produced> work(Sending messages) {
+    private BackgroundTask.Work<Published> work(Sending messages) {
         ConsoleLink cluster = link.get();
         return progress -> messages.to(cluster, name, clock(), progress::report);
     }
 
     private void run(
-            BackgroundTask<ProduceRequest.Produced> task,
-            Consumer<ProduceRequest.Produced> done,
-            Consumer<Throwable> failed,
-            Runnable finished) {
+            BackgroundTask<Published> task, Consumer<Published> done, Consumer<Throwable> failed, Runnable finished) {
         runner().run(task.onSuccess(done).onFailure(failed).onFinished(() -> {
             finished.run();
             refresh();

@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.shell.Session;
 import dev.stationmaster.desktop.traffic.MessageDraft;
 import dev.stationmaster.desktop.traffic.Sending;
+import dev.stationmaster.engine.contract.MqttPublishRequest.Published;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -38,7 +39,7 @@ class SendingTest {
 
     @Test
     void eachMessageIsFilledAnew() throws InterruptedException {
-        ProduceRequest.Produced last = send(new Sending(MessageDraft.of("n${seq}"), true, 3, 1000));
+        Published last = send(new Sending(MessageDraft.of("n${seq}"), true, 3, 1000));
         assertThat(texts).containsExactly("n1", "n2", "n3");
         assertThat(last.sequence()).isEqualTo(3);
         assertThat(repeated).as("the list of changes tells of one").containsExactly(null, true, true);
@@ -144,7 +145,7 @@ class SendingTest {
         assertThat(SendMessage.arguments("orders", template)).isEmpty();
     }
 
-    private ProduceRequest.Produced send(Sending sending) throws InterruptedException {
+    private Published send(Sending sending) throws InterruptedException {
         return sending.to(link, "orders", Clock.systemUTC(), (done, detail) -> {});
     }
 }

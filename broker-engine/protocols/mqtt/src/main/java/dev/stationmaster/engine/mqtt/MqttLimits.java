@@ -1,10 +1,11 @@
 package dev.stationmaster.engine.mqtt;
 
+import dev.stationmaster.engine.message.MessageTopics;
 import java.util.concurrent.TimeUnit;
 
 /// The limits that docs/mqtt.md lists.
 final class MqttLimits {
-    static final int TOPIC_BYTES = 1024;
+    static final int TOPIC_BYTES = MessageTopics.BYTES_MAX;
     static final int CLIENT_ID_BYTES = 256;
     static final int TOPIC_ALIASES = 64;
 

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.mqtt;
 
 import dev.stationmaster.engine.protocolserver.ChannelProvider;
+import dev.stationmaster.engine.protocolserver.ProtocolApi;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.protocolserver.ProtocolHost;
 import dev.stationmaster.engine.stationclient.TopicAddress;
@@ -23,6 +24,11 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
     @Override
     public String name() {
         return "mqtt";
+    }
+
+    @Override
+    public void serve(ProtocolApi api) {
+        new PublishApi(() -> server().services()).serve(api);
     }
 
     @Override

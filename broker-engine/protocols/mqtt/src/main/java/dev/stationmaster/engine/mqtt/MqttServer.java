@@ -42,6 +42,10 @@ public final class MqttServer implements ChannelServer {
         this.sweeper = new SessionSweeper(index, sessions, stations.liveness());
     }
 
+    MqttServices services() {
+        return services;
+    }
+
     @Override
     public void accept(Channel channel) {
         announce();
