@@ -237,7 +237,7 @@ export const de = {
       case 'UNKNOWN': return 'Partition antwortet nicht';
       case 'CATCHING_UP': return `holt auf${found.millis === null ? '' : `, noch etwa ${span(found.millis)}`}`;
       case 'REDELIVERING': return `${number} erneut zugestellt`;
-      case 'IDLE': return since === '' ? 'nichts zu lesen' : `nichts zu lesen seit ${since}`;
+      case 'IDLE': return found.count !== null ? `MQTT-Client offline seit ${since}` : since === '' ? 'nichts zu lesen' : `nichts zu lesen seit ${since}`;
       default: return 'hält Schritt';
     }
   },

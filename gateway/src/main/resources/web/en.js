@@ -223,7 +223,7 @@ export const en = {
       case 'UNKNOWN': return 'partition not responding';
       case 'CATCHING_UP': return `catching up${found.millis === null ? '' : `, about ${span(found.millis)} left`}`;
       case 'REDELIVERING': return `${number} being redelivered`;
-      case 'IDLE': return since === '' ? 'idle' : `idle for ${since}`;
+      case 'IDLE': return found.count !== null ? `MQTT client offline for ${since}` : since === '' ? 'idle' : `idle for ${since}`;
       default: return 'keeping up';
     }
   },

@@ -47,7 +47,8 @@ function sentences({ settings, groups, partitions, missing }) {
   if (missing.length > 0 || partitions.some(partition => partition.messages === null)) {
     return [t.station.incomplete(name), ''];
   }
-  const well = groups.filter(group => FINE.has(group.diagnosis.kind));
+  // An offline MQTT session is no problem, but it does not read either.
+  const well = groups.filter(({ diagnosis }) => FINE.has(diagnosis.kind) && !(diagnosis.kind === 'IDLE' && diagnosis.count !== null));
   const others = groups.filter(group => !FINE.has(group.diagnosis.kind));
   const worst = Math.max(0, ...well.map(group => (group.lag && group.oldestUnsettledMillis ? now() - group.oldestUnsettledMillis : 0)));
   const isEmpty = partitions.every(partition => !partition.messages);

@@ -92,6 +92,7 @@ groups:
         expr: |
           sum by (job, instance, station, consumer_group) (memphis_cg_lag_messages) > 1000
           and sum by (job, instance, station, consumer_group) (deriv(memphis_cg_lag_messages[10m])) > 0
+          unless on (job, instance, station, consumer_group) memphis_cg_offline_session == 1
         for: 10m
         labels:
           severity: warning

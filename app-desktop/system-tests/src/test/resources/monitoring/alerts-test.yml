@@ -12,6 +12,12 @@ tests:
         values: 9000-100x30
       - series: memphis_cg_lag_messages{station="orders", consumer_group="small", partition="1"}
         values: 0+10x30
+      - series: memphis_cg_lag_messages{station="orders", consumer_group="mqtt-asleep", partition="1"}
+        values: 1000+100x30
+      - series: memphis_cg_offline_session{station="orders", consumer_group="mqtt-asleep"}
+        values: 1+0x30
+      - series: memphis_cg_offline_session{station="orders", consumer_group="growing"}
+        values: 0+0x30
     promql_expr_test:
       - expr: count by (alertname, consumer_group) (ALERTS{alertstate="firing"})
         eval_time: 20m

@@ -10,6 +10,7 @@ import dev.stationmaster.gateway.api.ConnectionEndpoints;
 import dev.stationmaster.gateway.api.ExchangeEndpoints;
 import dev.stationmaster.gateway.api.IntegrationEndpoints;
 import dev.stationmaster.gateway.api.MqttPublishEndpoints;
+import dev.stationmaster.gateway.api.MqttSessionEndpoints;
 import dev.stationmaster.gateway.api.ScaleEndpoints;
 import dev.stationmaster.gateway.api.ScheduleEndpoints;
 import dev.stationmaster.gateway.api.SessionEndpoints;
@@ -81,6 +82,7 @@ class EveryChangeIsToldTest {
                 MqttPublishEndpoints.PUBLISH,
                 "{\"topic\":\"a/b\",\"text\":\"secret\"}",
                 "Published a message to topic 'a/b'");
+        example(MqttSessionEndpoints.DELETE, "{\"clientId\":\"Pump/1\"}", "Deleted MQTT session 'Pump/1'");
         example(ScaleEndpoints.REBALANCE, "{}", "Started rebalancing the cluster");
         example("POST /api/console/stations", "/api/console/stations", "{\"name\":\"New\"}", "Created station New");
         example(

@@ -16,6 +16,7 @@ import dev.stationmaster.engine.contract.ExchangeRequests;
 import dev.stationmaster.engine.contract.ExchangeRoute;
 import dev.stationmaster.engine.contract.MovesReply;
 import dev.stationmaster.engine.contract.MqttPublishRequest;
+import dev.stationmaster.engine.contract.MqttSessionRequests;
 import dev.stationmaster.engine.contract.RebalanceRequest;
 import dev.stationmaster.engine.contract.ReplicasRequest;
 import dev.stationmaster.engine.contract.ScheduleList;
@@ -306,6 +307,11 @@ public final class FakeBrokers implements Brokers {
                 case AmqpRequests.EXPORT -> AmqpDefinitions.NONE;
                 case AmqpRequests.ROLE_PREFIX -> new AmqpRequests.RolePrefix("", "vhost.");
                 case MqttPublishRequest.SUBJECT -> new MqttPublishRequest.Published("mqtt", 1, 1, false);
+                case MqttSessionRequests.LIST -> MqttSessionRequests.Listing.NONE;
+                case MqttSessionRequests.SAVED -> MqttSessionRequests.SavedCopies.NONE;
+                case MqttSessionRequests.GET -> Map.of("error", "no such session", "kind", "NOT_FOUND");
+                case MqttSessionRequests.DELETE ->
+                    new MqttSessionRequests.Deleted(body.path("clientId").asString(), 0L, false);
                 case ExchangeRequests.GRAPH -> NO_EXCHANGES;
                 case ExchangeRequests.ROUTE, ExchangeRequests.SEND -> new ExchangeRoute(NO_EXCHANGES, 0, "", List.of());
                 case "$SM.API.GROUP.STATS.r1-1" -> statsReply();

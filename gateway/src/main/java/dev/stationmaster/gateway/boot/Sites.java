@@ -41,6 +41,7 @@ import dev.stationmaster.gateway.connection.ConnectionAdmin;
 import dev.stationmaster.gateway.connection.ConnectionSampler;
 import dev.stationmaster.gateway.connection.ConnectionsQuery;
 import dev.stationmaster.gateway.connection.ConnzReader;
+import dev.stationmaster.gateway.connection.MqttSessionAdmin;
 import dev.stationmaster.gateway.connection.RoleIndex;
 import dev.stationmaster.gateway.connection.SdkClientNames;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
@@ -83,6 +84,7 @@ import dev.stationmaster.gateway.management.ManagementSite;
 import dev.stationmaster.gateway.management.MessageRoutes;
 import dev.stationmaster.gateway.management.MonitoringRoutes;
 import dev.stationmaster.gateway.management.MqttPublishRoutes;
+import dev.stationmaster.gateway.management.MqttSessionRoutes;
 import dev.stationmaster.gateway.management.NotificationRoutes;
 import dev.stationmaster.gateway.management.PeekRoutes;
 import dev.stationmaster.gateway.management.QueueNameRoutes;
@@ -228,6 +230,7 @@ final class Sites {
                 .with(users::addTo)
                 .with(new UserRoutes(new UsersQuery(userAdmin, connz), userAdmin)::addTo)
                 .with(connectionRoutes(connz)::addTo)
+                .with(new MqttSessionRoutes(new MqttSessionAdmin(brokers.internal(), watch::look))::addTo)
                 .with(closedConnectionRoutes(connz)::addTo)
                 .with(new CompatUserRoutes(userAdmin, config.connectionToken())::addTo)
                 .with(compatStations::addTo)

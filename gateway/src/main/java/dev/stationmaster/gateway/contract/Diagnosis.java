@@ -50,7 +50,8 @@ public record Diagnosis(
         CATCHING_UP(false),
         /// `count` messages are out for the second time or more.
         REDELIVERING(false),
-        /// There has been nothing to read since `millis`.
+        /// There has been nothing to read since `millis`. With a `count`, that many messages wait for an MQTT session
+        /// that has been offline since then.
         IDLE(false),
         KEEPS_UP(false),
         /// The lag of `count` is not falling, and its oldest message has waited for `millis`.
@@ -76,6 +77,11 @@ public record Diagnosis(
 
     public static Diagnosis of(Kind kind) {
         return new Diagnosis(kind, null, null, null, null);
+    }
+
+    /// Whether the group is that of an MQTT session whose client is away, which is no problem.
+    public boolean awaitsSession() {
+        return kind == Kind.IDLE && count != null;
     }
 
     public Diagnosis messages(long number) {

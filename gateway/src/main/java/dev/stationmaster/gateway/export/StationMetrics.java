@@ -73,6 +73,11 @@ final class StationMetrics {
                 lag(labels, on.consumer());
                 deliveries(labels, partition, on.consumer());
             }
+            out.gauge(
+                    "memphis_cg_offline_session",
+                    "1 if the group is that of an offline MQTT session",
+                    groupLabels,
+                    group.isOfflineSession() ? 1 : 0);
             if (Ledgers.sum(group).filter(ledger -> !ledger.partial()).isPresent()) {
                 removedUnread(groupLabels, group);
             }

@@ -58,7 +58,9 @@ final class Lags {
                 groups.add(new Reading(
                         station.name(),
                         group.name(),
-                        group.pausedMillis() == 0 && !group.isDelaying() ? (Long) group.lag() : null));
+                        group.pausedMillis() == 0 && !group.isDelaying() && !group.isOfflineSession()
+                                ? (Long) group.lag()
+                                : null));
             }
         }
         return new Look(groups, silent);
@@ -76,6 +78,8 @@ final class Lags {
             Long lag = reading.lag();
             if (lag != null) {
                 take(reading, lag, messages, seconds, nowMillis, notices);
+            } else {
+                behindSince.remove(reading.key());
             }
         }
         Predicate<String> isGone =

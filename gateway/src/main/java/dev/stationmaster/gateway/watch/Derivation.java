@@ -81,7 +81,11 @@ final class Derivation {
         }
         boolean complete = partitions.stream().allMatch(partition -> partition.stream() != null);
         List<GroupFigures> groupList = groups.entrySet().stream()
-                .map(entry -> new GroupFigures(entry.getKey(), entry.getValue(), !complete))
+                .map(entry -> new GroupFigures(
+                        entry.getKey(),
+                        entry.getValue(),
+                        !complete,
+                        now.sessions().offlineSinceMillis(facts.name(), entry.getKey())))
                 .toList();
         return new StationFigures(
                 facts,

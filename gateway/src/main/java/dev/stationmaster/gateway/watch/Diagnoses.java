@@ -51,6 +51,11 @@ final class Diagnoses {
         if (group.isDelaying()) {
             return Diagnosis.of(Kind.KEEPS_UP);
         }
+        if (group.isOfflineSession()) {
+            return group.isPartial()
+                    ? Diagnosis.of(Kind.UNKNOWN)
+                    : Diagnosis.of(Kind.IDLE).messages(group.lag()).time(group.offlineSinceMillis());
+        }
         if (group.lag() > 0 && !isConsumed()) {
             return notConsumed();
         }

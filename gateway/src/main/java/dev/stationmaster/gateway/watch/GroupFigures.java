@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// @param name external form
 /// @param partitions the consumer of each partition, by its number; at least one
 /// @param isPartial whether a partition did not respond, so that sums are lower bounds
-public record GroupFigures(String name, List<OnPartition> partitions, boolean isPartial) {
+/// @param offlineSinceMillis since 1970; 0 unless the group is that of an offline MQTT session
+public record GroupFigures(String name, List<OnPartition> partitions, boolean isPartial, long offlineSinceMillis) {
     /// @param inPerSecond messages stored; null where a rate is not known
     public record OnPartition(
             int partition,
@@ -22,6 +23,10 @@ public record GroupFigures(String name, List<OnPartition> partitions, boolean is
 
     public GroupFigures {
         partitions = List.copyOf(partitions);
+    }
+
+    public GroupFigures(String name, List<OnPartition> partitions, boolean isPartial) {
+        this(name, partitions, isPartial, 0);
     }
 
     /// A complete reading.
@@ -42,6 +47,10 @@ public record GroupFigures(String name, List<OnPartition> partitions, boolean is
     /// Whether its messages are meant to wait: a queue that forwards them when they expire.
     public boolean isDelaying() {
         return partitions().stream().anyMatch(partition -> partition.consumer().delaying());
+    }
+
+    public boolean isOfflineSession() {
+        return offlineSinceMillis > 0;
     }
 
     public long lag() {

@@ -29,10 +29,12 @@ final class Poller {
     private static final String AMQP_STREAMS = StationsReply.STREAM + StationsReply.INTERNAL_STREAM + "amqp";
 
     private final BrokerLink link;
+    private final MqttSessionPoller sessions;
     private QueueDirectory queues = QueueDirectory.NONE;
 
     Poller(BrokerLink link) {
         this.link = link;
+        this.sessions = new MqttSessionPoller(link);
     }
 
     Sample poll() throws InterruptedException {
@@ -48,6 +50,7 @@ final class Poller {
                                 ? Optional.empty()
                                 : ask("$SM.API.GROUP.STATS." + group, GroupStats.class)));
             }
+            stations.ifPresent(sessions::maybeRefresh);
             // After the stations, because a queue is recorded before its station is created.
             stations.ifPresent(listed -> queues = usesAmqp(listed) ? queues.refreshed(link) : QueueDirectory.NONE);
             return sample(get(cluster), stations, asked);
@@ -109,7 +112,15 @@ final class Poller {
             }
         }
         return new Sample(
-                System.nanoTime(), System.currentTimeMillis(), cluster, stations, streams, leaders, missing, queues);
+                System.nanoTime(),
+                System.currentTimeMillis(),
+                cluster,
+                stations,
+                streams,
+                leaders,
+                missing,
+                queues,
+                sessions.latest());
     }
 
     private static <T> Optional<T> get(Future<Optional<T>> future) throws InterruptedException {

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /// @param streams by stream name, of all groups that answered
 /// @param leaders leading node by stream name
 /// @param missing groups that did not answer
-/// @param queues as they were last read
+/// @param queues as they were last read, like `sessions`
 public record Sample(
         long atNanos,
         long atMillis,
@@ -21,7 +21,8 @@ public record Sample(
         Map<String, GroupStats.Stream> streams,
         Map<String, Integer> leaders,
         List<String> missing,
-        QueueDirectory queues) {
+        QueueDirectory queues,
+        MqttSessionDirectory sessions) {
 
     private static final long CLOCK_JUMP_MILLIS = 5000;
 
@@ -31,6 +32,19 @@ public record Sample(
         streams = Map.copyOf(streams);
         leaders = Map.copyOf(leaders);
         missing = List.copyOf(missing);
+    }
+
+    /// Without MQTT sessions.
+    public Sample(
+            long atNanos,
+            long atMillis,
+            Optional<ClusterReply> cluster,
+            Optional<List<StationsReply.Station>> stations,
+            Map<String, GroupStats.Stream> streams,
+            Map<String, Integer> leaders,
+            List<String> missing,
+            QueueDirectory queues) {
+        this(atNanos, atMillis, cluster, stations, streams, leaders, missing, queues, MqttSessionDirectory.NONE);
     }
 
     /// Without AMQP queues.

@@ -59,6 +59,7 @@ final class Screens {
             new Place.Logs("", 0),
             new Place.Users(),
             new Place.Connections(),
+            new Place.MqttSessions(""),
             Place.Exchanges.ALL,
             new Place.Activity(),
             new Place.Connect(),

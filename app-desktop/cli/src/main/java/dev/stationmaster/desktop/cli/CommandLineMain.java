@@ -57,6 +57,7 @@ import tools.jackson.databind.json.JsonMapper;
             NotifyCommand.class,
             UserCommand.class,
             ConnectionCommand.class,
+            SessionCommand.class,
             ExchangeCommand.class,
             AuditCommand.class,
             OpenCommand.class,

@@ -1,6 +1,8 @@
 package dev.stationmaster.desktop.link;
 
 import dev.stationmaster.engine.contract.MqttPublishRequest;
+import dev.stationmaster.engine.contract.MqttSessionDetails;
+import dev.stationmaster.engine.contract.MqttSessionRequests;
 import dev.stationmaster.gateway.contract.ActivityView;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
@@ -24,6 +26,8 @@ import dev.stationmaster.gateway.contract.MendPreview;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
+import dev.stationmaster.gateway.contract.MqttSessionNamesView;
+import dev.stationmaster.gateway.contract.MqttSessionsView;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.NotificationsView;
 import dev.stationmaster.gateway.contract.OrderView;
@@ -99,6 +103,17 @@ public interface ConsoleLink {
     ConnectionsLink connections();
 
     ExchangesLink exchanges();
+
+    MqttSessionsView mqttSessions(String filter, MqttSessionsView.Order order, int offset, int limit);
+
+    MqttSessionDetails mqttSession(MqttSessionRequests.Query query);
+
+    MqttSessionRequests.Deleted deleteMqttSession(String clientId);
+
+    /// None from a gateway of an earlier release.
+    ///
+    /// @param knownVersion of the last response, or `""`
+    MqttSessionNamesView mqttSessionNames(String knownVersion);
 
     MqttPublishRequest.Published publish(TopicPublishRequest request);
 

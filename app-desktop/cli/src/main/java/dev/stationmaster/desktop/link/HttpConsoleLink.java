@@ -1,6 +1,8 @@
 package dev.stationmaster.desktop.link;
 
 import dev.stationmaster.engine.contract.MqttPublishRequest;
+import dev.stationmaster.engine.contract.MqttSessionDetails;
+import dev.stationmaster.engine.contract.MqttSessionRequests;
 import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.gateway.api.DeadLetterEndpoints;
@@ -37,6 +39,8 @@ import dev.stationmaster.gateway.contract.MendPreview;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
+import dev.stationmaster.gateway.contract.MqttSessionNamesView;
+import dev.stationmaster.gateway.contract.MqttSessionsView;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.NotificationsView;
 import dev.stationmaster.gateway.contract.OrderView;
@@ -106,6 +110,26 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public MqttPublishRequest.Published publish(TopicPublishRequest request) {
         return api.send(MqttPublishEndpoints.PUBLISH.call().body(request));
+    }
+
+    @Override
+    public MqttSessionsView mqttSessions(String filter, MqttSessionsView.Order order, int offset, int limit) {
+        return new MqttSessionCalls(api).list(filter, order.id(), offset, limit);
+    }
+
+    @Override
+    public MqttSessionDetails mqttSession(MqttSessionRequests.Query query) {
+        return new MqttSessionCalls(api).get(query);
+    }
+
+    @Override
+    public MqttSessionRequests.Deleted deleteMqttSession(String clientId) {
+        return new MqttSessionCalls(api).delete(clientId);
+    }
+
+    @Override
+    public MqttSessionNamesView mqttSessionNames(String knownVersion) {
+        return new MqttSessionCalls(api).names(knownVersion);
     }
 
     @Override

@@ -23,6 +23,10 @@ import dev.stationmaster.desktop.feature.connections.ClosedConnectionsModel;
 import dev.stationmaster.desktop.feature.connections.ClosedConnectionsScreen;
 import dev.stationmaster.desktop.feature.connections.ConnectionsModel;
 import dev.stationmaster.desktop.feature.connections.ConnectionsScreen;
+import dev.stationmaster.desktop.feature.connections.MqttSessionModel;
+import dev.stationmaster.desktop.feature.connections.MqttSessionScreen;
+import dev.stationmaster.desktop.feature.connections.MqttSessionsModel;
+import dev.stationmaster.desktop.feature.connections.MqttSessionsScreen;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersScreen;
 import dev.stationmaster.desktop.feature.doctor.DoctorModel;
@@ -212,6 +216,20 @@ final class ConsoleScreens {
                 new UsersScreen(desk, life, new UsersModel(desk.session()::link, desk.runner(), clock));
             case Place.RefusedConnections() -> closedConnections(Outcome.REFUSED, life);
             case Place.ClosedConnections() -> closedConnections(Outcome.CLOSED, life);
+            case Place.MqttSessions(var filter) ->
+                new MqttSessionsScreen(
+                        desk,
+                        life,
+                        new MqttSessionsModel(
+                                desk.session()::link,
+                                filter,
+                                desk.session().rights().manages(),
+                                desk.runner(),
+                                clock),
+                        clock);
+            case Place.MqttSession(var clientId) ->
+                new MqttSessionScreen(
+                        desk, life, new MqttSessionModel(desk.session()::link, clientId, desk.runner(), clock), clock);
             case Place.Connections(var filter) ->
                 new ConnectionsScreen(
                         desk,

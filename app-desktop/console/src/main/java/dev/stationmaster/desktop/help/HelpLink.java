@@ -36,6 +36,7 @@ public record HelpLink(String path, String anchor) {
                     case Place.Users _ -> "docs/security.md#users-and-roles";
                     case Place.Connections _, Place.RefusedConnections _, Place.ClosedConnections _ ->
                         "docs/console.md#connections";
+                    case Place.MqttSessions _, Place.MqttSession _ -> "docs/mqtt.md#managing-sessions";
                     case Place.Exchanges _ -> "docs/console.md#exchanges";
                     case Place.Settings _ -> "docs/console.md#settings";
                 });

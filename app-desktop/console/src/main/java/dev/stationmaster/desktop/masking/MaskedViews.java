@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.masking;
 
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.engine.contract.AmqpProperties;
+import dev.stationmaster.engine.contract.MqttSessionDetails;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.LetterComparison;
@@ -78,6 +79,7 @@ public final class MaskedViews {
                         headers(whole.headers()),
                         whole.deliveries(),
                         fields(whole.fields()));
+            case MqttSessionDetails details -> session(details);
             case OrderView view -> order(view);
             case LetterComparison comparison -> comparison(comparison);
             case MendPreview preview ->
@@ -102,6 +104,27 @@ public final class MaskedViews {
                 fields(message.fields()),
                 amqp(message.amqp()),
                 message.topic());
+    }
+
+    private MqttSessionDetails session(MqttSessionDetails details) {
+        MqttSessionDetails.Will will = details.will();
+        return will == null
+                ? details
+                : new MqttSessionDetails(
+                        details.session(),
+                        details.backlog(),
+                        details.groups(),
+                        details.savedCopies(),
+                        new MqttSessionDetails.Will(
+                                will.topic(),
+                                will.qos(),
+                                will.retain(),
+                                will.delaySeconds(),
+                                payload(will.payload(), null),
+                                will.payloadBytes()),
+                        details.filters(),
+                        details.matchingFilters(),
+                        details.filterCount());
     }
 
     private SchedulesView.Schedule schedule(SchedulesView.Schedule schedule) {

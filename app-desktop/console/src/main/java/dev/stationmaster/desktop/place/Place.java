@@ -122,6 +122,13 @@ public sealed interface Place {
     /// The connections that recently ended.
     record ClosedConnections() implements Place {}
 
+    /// The stored MQTT sessions.
+    ///
+    /// @param filter `""` for all
+    record MqttSessions(String filter) implements Place {}
+
+    record MqttSession(String clientId) implements Place {}
+
     record Settings() implements Place {}
 
     /// The entries of the sidebar, in the order of Ctrl+1…9.
@@ -188,6 +195,7 @@ public sealed interface Place {
             case Users() -> Entry.USERS;
             case Connections(var _) -> Entry.CONNECTIONS;
             case RefusedConnections(), ClosedConnections() -> Entry.CONNECTIONS;
+            case MqttSessions _, MqttSession _ -> Entry.CONNECTIONS;
             case Exchanges(var _, var _) -> Entry.EXCHANGES;
             case Settings() -> Entry.SETTINGS;
         };
@@ -208,6 +216,8 @@ public sealed interface Place {
             case Schemas(var _) -> new Schemas("");
             case KeyValue(var _), ObjectStore(var _) -> new Buckets();
             case RefusedConnections(), ClosedConnections() -> new Connections();
+            case MqttSessions _ -> new Connections();
+            case MqttSession _ -> new MqttSessions("");
             default -> this;
         };
     }
@@ -259,6 +269,12 @@ public sealed interface Place {
                         : Address.of("connections").with("filter", filter);
             case RefusedConnections() -> Address.of("connections", "refused");
             case ClosedConnections() -> Address.of("connections", "closed");
+            case MqttSessions(var filter) -> {
+                Address all = Address.of("connections", "sessions");
+                yield filter.isEmpty() ? all : all.with("filter", filter);
+            }
+            case MqttSession(var clientId) ->
+                Address.of("connections", "session").with("id", clientId);
             case Exchanges(var vhost, var filter) -> {
                 Address all = Address.of("exchanges");
                 Address host = vhost.isEmpty() ? all : all.with("vhost", vhost);
@@ -310,6 +326,12 @@ public sealed interface Place {
                         switch (path.get(1)) {
                             case "refused" -> Optional.of(new RefusedConnections());
                             case "closed" -> Optional.of(new ClosedConnections());
+                            case "sessions" ->
+                                Optional.of(
+                                        new MqttSessions(address.parameters().getOrDefault("filter", "")));
+                            case "session" ->
+                                Optional.ofNullable(address.parameters().get("id"))
+                                        .map(MqttSession::new);
                             default -> Optional.empty();
                         };
                     default -> Optional.empty();

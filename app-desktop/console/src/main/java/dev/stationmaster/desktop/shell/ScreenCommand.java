@@ -106,6 +106,7 @@ record ScreenCommand(
                     case USER_ROLE, USER_PASSWORD, USER_REMOVE -> at(action, new Place.Users(), Trigger.SELECT);
                     case EXCHANGE_SEND -> at(action, Place.Exchanges.ALL, Trigger.RUN);
                     case CONNECTION_CLOSE -> at(action, new Place.Connections(), Trigger.SELECT);
+                    case SESSION_REMOVE -> at(action, new Place.MqttSessions(""), Trigger.SELECT);
                     case LETTERS_RESEND, LETTERS_MOVE, LETTERS_FIX, LETTERS_DROP -> at(action, LETTERS, Trigger.SELECT);
                     case LETTERS_KEEP -> at(action, LETTERS, Trigger.PRESS).withId("dead-letters-kept");
                 });

@@ -50,6 +50,7 @@ public final class ShellView extends StackPane {
     private final AttentionModel attention;
     private final RightsModel rights;
     private final QueueNamesModel queueNames;
+    private final SessionNamesModel sessionNames;
     private final ScreenFactory screens;
     private final StackPane middle = new StackPane() {
         @Override
@@ -83,6 +84,8 @@ public final class ShellView extends StackPane {
         this.rights = new RightsModel(desk.session(), desk.runner());
         this.queueNames =
                 new QueueNamesModel(desk.session(), desk.runner(), () -> tables().forEach(DataTable::refresh));
+        this.sessionNames =
+                new SessionNamesModel(desk.session(), desk.runner(), () -> tables().forEach(DataTable::refresh));
         this.screens = screens;
         this.help = new HelpWindow(desk);
         this.palette = createPalette(new PaletteTargets(desk, model, stationDeeds));
@@ -110,6 +113,7 @@ public final class ShellView extends StackPane {
         addEventFilter(KeyEvent.KEY_PRESSED, this::key);
         addEventFilter(MouseEvent.MOUSE_PRESSED, this::mouse);
         desk.session().linkProperty().subscribe(_ -> queueNames.onLinkChanged());
+        desk.session().linkProperty().subscribe(_ -> sessionNames.onLinkChanged());
         desk.navigator().openWith(this::open);
         desk.navigator().placeProperty().subscribe(this::remember);
         desk.session()
@@ -136,6 +140,7 @@ public final class ShellView extends StackPane {
             if (beats++ % BEATS_FOR_RIGHTS == 0) {
                 rights.refresh();
                 queueNames.refresh();
+                sessionNames.refresh();
                 attention.refresh();
             }
         } else if (screen != null
@@ -161,6 +166,7 @@ public final class ShellView extends StackPane {
             refreshFigures();
             rights.refresh();
             queueNames.refresh();
+            sessionNames.refresh();
             attention.refresh();
         }
     }

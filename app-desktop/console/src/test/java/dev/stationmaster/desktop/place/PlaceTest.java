@@ -43,6 +43,8 @@ class PlaceTest {
                 new Place.Connections("member:pay/fraud/fraud-1 node:2"),
                 new Place.RefusedConnections(),
                 new Place.ClosedConnections(),
+                new Place.MqttSessions("is:offline pump"),
+                new Place.MqttSession(" Pump/1 &ü?=%+ "),
                 new Place.Settings())) {
             assertThat(Place.of(place.address())).as(place.address()).contains(place);
         }

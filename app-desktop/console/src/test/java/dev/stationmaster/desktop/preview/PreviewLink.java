@@ -9,6 +9,8 @@ import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.MessageQuery;
 import dev.stationmaster.desktop.link.TroubleshootingLink;
 import dev.stationmaster.engine.contract.MqttPublishRequest;
+import dev.stationmaster.engine.contract.MqttSessionDetails;
+import dev.stationmaster.engine.contract.MqttSessionRequests;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.contract.filter.Candidate;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
@@ -37,6 +39,8 @@ import dev.stationmaster.gateway.contract.MendPreview;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
+import dev.stationmaster.gateway.contract.MqttSessionNamesView;
+import dev.stationmaster.gateway.contract.MqttSessionsView;
 import dev.stationmaster.gateway.contract.Notice;
 import dev.stationmaster.gateway.contract.NoticeKind;
 import dev.stationmaster.gateway.contract.NotificationRequest;
@@ -103,6 +107,7 @@ public class PreviewLink implements ConsoleLink {
     public final PreviewSchedules schedules = new PreviewSchedules();
 
     private final PreviewConnections connections = new PreviewConnections();
+    public final PreviewSessions sessions = new PreviewSessions();
     private final PreviewExchanges exchanges = new PreviewExchanges(this::answer);
 
     private final PreviewLetters letters = new PreviewLetters();
@@ -575,6 +580,28 @@ public class PreviewLink implements ConsoleLink {
     public MqttPublishRequest.Published publish(TopicPublishRequest request) {
         answer("publish " + request.topic());
         return new MqttPublishRequest.Published("mqtt", 1, 1, false);
+    }
+
+    @Override
+    public MqttSessionsView mqttSessions(String filter, MqttSessionsView.Order order, int offset, int limit) {
+        answer("sessions");
+        return sessions.list(filter, offset, limit);
+    }
+
+    @Override
+    public MqttSessionDetails mqttSession(MqttSessionRequests.Query query) {
+        answer("session");
+        return sessions.get(query);
+    }
+
+    @Override
+    public MqttSessionRequests.Deleted deleteMqttSession(String clientId) {
+        return sessions.delete(clientId);
+    }
+
+    @Override
+    public MqttSessionNamesView mqttSessionNames(String knownVersion) {
+        return new MqttSessionNamesView("", false, sessions.clientIds);
     }
 
     @Override

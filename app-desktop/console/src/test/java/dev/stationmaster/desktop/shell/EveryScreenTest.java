@@ -16,6 +16,7 @@ import dev.stationmaster.desktop.feature.cluster.ClusterScreen;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.PreviewDrills;
 import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.desktop.preview.PreviewSessions;
 import dev.stationmaster.gateway.contract.GroupsView;
 import java.io.IOException;
 import java.time.Duration;
@@ -76,6 +77,8 @@ class EveryScreenTest extends WindowTest {
             new Place.Connections(),
             new Place.Connections("station:orders"),
             new Place.RefusedConnections(),
+            new Place.MqttSessions(""),
+            new Place.MqttSession(PreviewSessions.HOME),
             Place.Exchanges.ALL,
             new Place.Settings());
 

@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.preview.PreviewAttention;
 import dev.stationmaster.desktop.preview.PreviewBuckets;
 import dev.stationmaster.desktop.preview.PreviewDrills;
 import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.desktop.preview.PreviewSessions;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.shots.TextAudit;
 import dev.stationmaster.testing.IntegrationTest;
@@ -104,6 +105,7 @@ public class TruncatedTextTest {
             case "station" -> LongNames.STATION;
             case "group" -> LongNames.GROUP;
             case "bucket" -> PreviewBuckets.BUCKET;
+            case "clientId" -> PreviewSessions.HOME;
             case "store" -> PreviewBuckets.STORE;
             case "name" ->
                 place == Place.Station.class

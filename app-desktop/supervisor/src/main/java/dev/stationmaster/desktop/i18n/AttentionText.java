@@ -33,7 +33,7 @@ public final class AttentionText {
             case AttentionView.EXPIRING_BACKLOG,
                     AttentionView.REMOVED_UNREAD,
                     AttentionView.STUCK_GROUP,
-                    AttentionView.LAGGING_GROUP -> t(key, item.group(), station);
+                    AttentionView.LAGGING_GROUP -> t(key, GroupLabel.of(item.group()), station);
             case AttentionView.SCHEMA_REJECTIONS -> t(key, count, item.count(), station, item.schema());
             case AttentionView.DEAD_LETTERS, AttentionView.REFUSED_CLIENTS -> t(key, count, item.count(), station);
             case AttentionView.SINGLE_REPLICA -> t(key, count, item.count());

@@ -37,6 +37,9 @@ public final class GroupAdvice {
         Diagnosis diagnosis = row.diagnosis();
         String lag = GroupWords.lag(row);
         String age = Figures.span(row.oldestMillis() == null ? null : (Long) (nowMillis - row.oldestMillis()));
+        if (diagnosis.awaitsSession()) {
+            return t("group.sentence.offline-session", lag);
+        }
         return switch (diagnosis.kind()) {
             case NO_MEMBER -> t("group.sentence.no-member", age, StationName.of(row.station()));
             case NO_PULL -> t("group.sentence.no-pull", lag, row.members());

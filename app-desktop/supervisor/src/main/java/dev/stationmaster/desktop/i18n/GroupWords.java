@@ -24,6 +24,9 @@ public final class GroupWords {
     public static String diagnosis(Diagnosis found, long nowMillis) {
         String key = "diagnosis." + found.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
         String count = Figures.count(found.count());
+        if (found.awaitsSession() && found.millis() != null) {
+            return t("diagnosis.offline-session", Figures.span(nowMillis - found.millis()));
+        }
         return switch (found.kind()) {
             case PAUSED ->
                 found.millis() == null || found.millis() - nowMillis > FOREVER_MILLIS

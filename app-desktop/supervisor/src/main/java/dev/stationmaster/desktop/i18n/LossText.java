@@ -28,7 +28,11 @@ public final class LossText {
     public static List<String> details(MessageLoss loss) {
         List<String> lines = new ArrayList<>();
         for (MessageLoss.Group group : loss.groups()) {
-            lines.add(t("loss.group", group.unacknowledged(), Figures.count(group.unacknowledged()), group.group()));
+            lines.add(t(
+                    "loss.group",
+                    group.unacknowledged(),
+                    Figures.count(group.unacknowledged()),
+                    GroupLabel.of(group.group())));
         }
         addIfAny(lines, loss.groups().isEmpty() ? "loss.groups.unnamed" : "loss.groups.more", loss.moreGroups());
         addIfAny(lines, "loss.schedules", loss.schedules());

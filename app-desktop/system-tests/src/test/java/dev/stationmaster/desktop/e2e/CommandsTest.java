@@ -48,6 +48,7 @@ class CommandsTest {
             Action.OBJECT_DELETE,
             Action.LETTERS_KEEP,
             Action.CONNECTION_CLOSE,
+            Action.SESSION_REMOVE,
             Action.STREAM_EDIT,
             Action.SCHEDULE_CANCEL,
             Action.SCHEDULE_SEND,

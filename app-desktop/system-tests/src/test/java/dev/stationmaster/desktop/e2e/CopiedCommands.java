@@ -260,6 +260,7 @@ final class CopiedCommands implements AutoCloseable {
                     NODE_STEP_DOWN,
                     DRILL,
                     CONNECTION_CLOSE,
+                    SESSION_REMOVE,
                     DOCTOR_FIX,
                     CLUSTER_SCALE,
                     CLUSTER_REBALANCE,

@@ -156,6 +156,11 @@ public final class StationClient {
         }
     }
 
+    /// As [StationServices#queuesKnown].
+    public CompletableFuture<?> queuesKnown() {
+        return services.queuesKnown();
+    }
+
     /// Where a topic is stored, by the stations that exist now. Wait for [StationServices#queuesKnown] first.
     public TopicAddress locate(String topic) {
         int slash = topic.indexOf('/');

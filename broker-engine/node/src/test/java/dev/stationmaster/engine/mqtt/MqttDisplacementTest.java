@@ -114,6 +114,20 @@ class MqttDisplacementTest extends MqttClusterSupport {
     }
 
     @Test
+    void aCopyCountsAsBacklogOnceItsOriginalIsGone() throws Exception {
+        MqttTestClient control = sleepWithCommands("gate");
+        SavedCopyCounter counter = new SavedCopyCounter(cluster.services(1));
+        SessionCatalog catalog = new SessionCatalog(cluster.services(1));
+        eventually()
+                .until(() -> Long.valueOf(0)
+                        .equals(counter.countAll(catalog.all()).counts().get("mqtt-gate")));
+
+        flood(control, 2 * CAPACITY);
+
+        assertThat(counter.countAll(catalog.all()).counts()).containsEntry("mqtt-gate", 2L);
+    }
+
+    @Test
     void savedMessagesEndWithTheirSession() throws Exception {
         sleepWithCommands("pump");
         assertThat(saved("mqtt-pump")).hasSize(2);

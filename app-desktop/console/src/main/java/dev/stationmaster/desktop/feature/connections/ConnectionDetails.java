@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.control.CellLinks;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.place.Navigator;
 import dev.stationmaster.desktop.place.Place;
@@ -50,7 +51,7 @@ final class ConnectionDetails {
                         Tables.text(
                                 t("connections.column.name"),
                                 260,
-                                line -> line.name().isEmpty() ? Figures.UNKNOWN : line.name()),
+                                line -> line.name().isEmpty() ? Figures.UNKNOWN : GroupLabel.of(line.name())),
                         Tables.column(t("connections.column.station"), 220, this::drawStation),
                         Tables.column(t("connections.column.group"), 180, this::drawGroup)));
         table.getStyleClass().add("tight");
@@ -92,7 +93,7 @@ final class ConnectionDetails {
     }
 
     private void drawGroup(TableCell<Line, Line> cell, Line line) {
-        cell.setText(line.group());
+        cell.setText(GroupLabel.of(line.group()));
         CellLinks.set(cell, line.hasConsumerGroup(), this::open);
     }
 

@@ -7,14 +7,15 @@ import dev.stationmaster.desktop.place.Place;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 
-/// Switches between the open, refused and closed connections, each of which has its own address.
+/// Switches between the open, refused and closed connections and the MQTT sessions, each of which has its own address.
 final class ConnectionTabs extends HBox {
-    /// @param selected `open`, `refused` or `closed`
+    /// @param selected `open`, `refused`, `closed` or `sessions`
     ConnectionTabs(Navigator navigator, String selected) {
         getStyleClass().add("side-tabs");
         add(navigator, "open", new Place.Connections(), selected);
         add(navigator, "refused", new Place.RefusedConnections(), selected);
         add(navigator, "closed", new Place.ClosedConnections(), selected);
+        add(navigator, "sessions", new Place.MqttSessions(""), selected);
     }
 
     private void add(Navigator navigator, String id, Place place, String selected) {

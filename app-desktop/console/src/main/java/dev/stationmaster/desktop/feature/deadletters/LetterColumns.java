@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.CauseKey;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.Row;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.DeadLettersView.Cause;
 import dev.stationmaster.gateway.contract.DeadLettersView.DeadLetter;
@@ -92,7 +93,7 @@ final class LetterColumns {
     }
 
     private static String groups(List<String> groups) {
-        return groups.isEmpty() ? t("dead.before") : String.join(", ", groups);
+        return groups.isEmpty() ? t("dead.before") : GroupLabel.ofAll(groups);
     }
 
     private static void name(DeadLettersModel model, TableCell<Row, Row> cell, Row row) {

@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.TabStrip;
 import dev.stationmaster.desktop.control.WrappingRow;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.LinkedSchemas;
@@ -117,7 +118,7 @@ final class LetterInspector {
                         pair(t("dead.why"), why(now)),
                         pair(
                                 t("dead.groups"),
-                                now.groups().isEmpty() ? t("dead.before") : String.join(", ", now.groups())),
+                                now.groups().isEmpty() ? t("dead.before") : GroupLabel.ofAll(now.groups())),
                         pair(
                                 t("dead.deliveries"),
                                 now.deliveries() == null ? Figures.UNKNOWN : String.valueOf(now.deliveries())),
@@ -137,7 +138,7 @@ final class LetterInspector {
                                 at(delivery.atMillis()),
                                 t(
                                         "dead.trail",
-                                        delivery.group(),
+                                        GroupLabel.of(delivery.group()),
                                         delivery.client().isEmpty() ? Figures.UNKNOWN : delivery.client(),
                                         t("dead.outcome." + delivery.outcome().replace(' ', '_'))))));
         Long resent = now.resentMillis();

@@ -60,6 +60,7 @@ public final class GroupScreen implements Screen {
     private final Clock clock;
     private final GroupDeeds doing;
     private final PageHead head;
+    private final GroupSessionLink session;
     private final LagCharts charts;
     private final AdvicePane advice;
     private final BooleanProperty hasAdvice = new SimpleBooleanProperty();
@@ -102,7 +103,9 @@ public final class GroupScreen implements Screen {
         // Made once: one of them may have the focus.
         pause = desk.actions().button(life, Action.GROUP_PAUSE, pausing);
         strict = desk.actions().button(life, Action.GROUP_STRICT, ordering, "link");
+        session = new GroupSessionLink(desk, model.group());
         head.actions(
+                session.button(),
                 Labels.button(
                         "act-order",
                         t("order.title"),
@@ -309,6 +312,7 @@ public final class GroupScreen implements Screen {
 
     private void show(GroupView view) {
         GroupsView.Row row = view.summary();
+        session.update(head);
         boolean isTrouble = row.diagnosis().kind().needsSomebody();
         Label diagnosis = Labels.pill(
                 isTrouble ? Glyph.TRIANGLE : Glyph.DOT,

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.feature.groups;
 
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
@@ -38,7 +39,8 @@ public final class GroupsModel extends LiveModel<GroupsView> {
         String[] fragments = filter.get().strip().toLowerCase(Locale.ROOT).split("\\s+");
         return view.groups().stream()
                 .filter(row -> List.of(fragments).stream()
-                        .allMatch(fragment -> (row.group() + " " + row.station() + " " + StationName.of(row.station()))
+                        .allMatch(fragment -> (row.group() + " " + GroupLabel.of(row.group()) + " " + row.station()
+                                        + " " + StationName.of(row.station()))
                                 .toLowerCase(Locale.ROOT)
                                 .contains(fragment)))
                 .toList();

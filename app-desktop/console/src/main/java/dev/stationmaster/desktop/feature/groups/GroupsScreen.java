@@ -15,6 +15,7 @@ import dev.stationmaster.desktop.control.Sparkline;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.GroupWords;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.i18n.UnreadText;
@@ -208,7 +209,7 @@ public final class GroupsScreen extends ModelScreen<GroupsModel> {
         cell.setGraphic(Labels.row(
                 9,
                 GroupMarks.colour(GroupsModel.colour(seen, row)),
-                Labels.text(row.group(), "strong"),
+                Labels.text(GroupLabel.of(row.group()), "strong"),
                 Labels.text(StationName.of(row.station()), "muted")));
     }
 
@@ -222,7 +223,8 @@ public final class GroupsScreen extends ModelScreen<GroupsModel> {
 
     private void line(TableCell<Row, Row> cell, Row row) {
         Long age = row.oldestMillis() == null ? null : Long.valueOf(clock.millis() - row.oldestMillis());
-        boolean isRead = row.diagnosis().kind() != Diagnosis.Kind.NO_MEMBER;
+        boolean isRead = row.diagnosis().kind() != Diagnosis.Kind.NO_MEMBER
+                && !row.diagnosis().awaitsSession();
         fill(cell, new LagLine(age, isRead, GroupsModel.colour(seen, row)));
     }
 
@@ -307,7 +309,7 @@ public final class GroupsScreen extends ModelScreen<GroupsModel> {
             return;
         }
         Long deadLetters = row.deadLetters();
-        title.setText(t("groups.reads", row.group(), StationName.of(row.station()), row.members())
+        title.setText(t("groups.reads", GroupLabel.of(row.group()), StationName.of(row.station()), row.members())
                 + (deadLetters != null && deadLetters > 0 ? t("groups.dead", deadLetters) : ""));
         advice.show(row, clock.millis());
         pausing.set(doing.pause(row));

@@ -13,6 +13,7 @@ import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
@@ -128,7 +129,9 @@ public final class JourneyScreen implements Screen {
                 .setAll(List.of(
                         Tables.text(t("order.when"), 116, row -> Figures.timeMillis(row.atMillis()), "mono"),
                         Tables.text(
-                                t("journey.group"), 120, row -> row.group().isEmpty() ? Figures.UNKNOWN : row.group()),
+                                t("journey.group"),
+                                120,
+                                row -> row.group().isEmpty() ? Figures.UNKNOWN : GroupLabel.of(row.group())),
                         Tables.column(t("journey.what"), 170, JourneyScreen::drawEvent, "strong"),
                         Tables.text(t("journey.how"), 420, JourneyStory.Row::how),
                         Tables.text(

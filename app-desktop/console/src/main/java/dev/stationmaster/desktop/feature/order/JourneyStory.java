@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.control.JourneyChart.Line;
 import dev.stationmaster.desktop.control.JourneyChart.Stop;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.theme.Palette;
 import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.JourneyView.Step;
@@ -56,7 +57,10 @@ final class JourneyStory {
         List<Line> lines = new ArrayList<>();
         for (JourneyView.Line line : view.groups()) {
             lines.add(new Line(
-                    line.group(), t("map.members", line.members()), Palette.groupToken(lines.size()), stops(line)));
+                    GroupLabel.of(line.group()),
+                    t("map.members", line.members()),
+                    Palette.groupToken(lines.size()),
+                    stops(line)));
         }
         return lines;
     }

@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.VisibleText;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
@@ -75,7 +76,7 @@ final class OrderScreen implements TabScreen {
         check = Deed.of(Action.ORDER_CHECK, List.of(), () -> new CheckDialog(desk, nodes.getAsInt(), shape()).show());
         groups.setId("order-group");
         groups.setAccessibleText(t("order.group"));
-        groups.setConverter(Labels.choices(name -> t("order.group.name", VisibleText.line(name))));
+        groups.setConverter(Labels.choices(name -> t("order.group.name", VisibleText.line(GroupLabel.of(name)))));
         groups.setMaxWidth(380);
         groups.setVisible(false);
         Button run = desk.actions().button(check);
@@ -197,7 +198,7 @@ final class OrderScreen implements TabScreen {
                 t(isShared ? "order.across.groups" : isSpread ? "order.across.partitions" : "order.across.none"));
         acrossText.setText(
                 isShared
-                        ? t("order.across.groups.text", String.join(", ", view.otherGroups()))
+                        ? t("order.across.groups.text", GroupLabel.ofAll(view.otherGroups()))
                         : t(isSpread ? "order.across.partitions.text" : "order.across.none.text"));
         List<String> names = Stream.concat(Stream.of(model.group()), view.otherGroups().stream())
                 .sorted()

@@ -14,6 +14,7 @@ import dev.stationmaster.desktop.control.PayloadView;
 import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.TabStrip;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.task.TaskRunner;
 import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
@@ -263,7 +264,7 @@ final class MessageInspector {
                     .add(step(
                             DeliveryMarks.glyph(group.state()),
                             DeliveryMarks.tone(group.state()),
-                            group.group(),
+                            GroupLabel.of(group.group()),
                             t("messages.state." + group.state())));
         }
         if (message.delivery().isEmpty()) {

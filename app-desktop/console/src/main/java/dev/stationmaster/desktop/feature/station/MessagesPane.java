@@ -13,6 +13,7 @@ import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.MessageQuery;
 import dev.stationmaster.desktop.live.Lifetime;
@@ -358,7 +359,7 @@ final class MessagesPane {
     private void columns() {
         TableColumn<Message, Message> source = isStream
                 ? Tables.text(t("messages.subject"), 100, Message::subject, "mono")
-                : Tables.text(t("messages.producer"), 78, Message::producer);
+                : Tables.text(t("messages.producer"), 78, row -> GroupLabel.of(row.producer()));
         TableColumn<Message, Message> size =
                 Tables.text(t("messages.size"), 60, row -> Figures.bytes(row.size()), "figure", "muted");
         TableColumn<Message, Message> delivery = Tables.column(t("messages.delivery"), 66, MessagesPane::delivery);
@@ -401,7 +402,7 @@ final class MessagesPane {
             marks.getChildren()
                     .add(new Icon(DeliveryMarks.glyph(group.state()), 11, "tone-" + DeliveryMarks.tone(group.state())));
             words.append(words.isEmpty() ? "" : ", ")
-                    .append(group.group())
+                    .append(GroupLabel.of(group.group()))
                     .append(' ')
                     .append(t("messages.state." + group.state()));
         }

@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.control.RailwayPlan;
 import dev.stationmaster.desktop.i18n.ClientText;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.UnreadText;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.StationView;
@@ -46,7 +47,11 @@ final class StationMap {
         StringBuilder groups = new StringBuilder();
         for (StationView.Group group : view.groups()) {
             groups.append(groups.isEmpty() ? "" : "; ")
-                    .append(t("map.summary.group", group.name(), Figures.count(group.lag()), members(group)));
+                    .append(t(
+                            "map.summary.group",
+                            GroupLabel.of(group.name()),
+                            Figures.count(group.lag()),
+                            members(group)));
         }
         return t(
                         "map.summary",
@@ -94,6 +99,9 @@ final class StationMap {
     static String trend(StationView.Group group) {
         if (group.diagnosis().kind() == Diagnosis.Kind.NO_MEMBER) {
             return t("map.nobody");
+        }
+        if (group.diagnosis().awaitsSession()) {
+            return t("map.offline");
         }
         Double trend = group.trendPerSecond();
         if (trend == null) {
@@ -207,7 +215,7 @@ final class StationMap {
         String progress = group.lag() == 0 ? t("map.caught") : age + trend(group);
         String unread = UnreadText.mark(group.diagnosis(), nowMillis);
         return new RailwayPlan.Group(
-                group.name(),
+                GroupLabel.of(group.name()),
                 members(group),
                 t("map.lag", Figures.count(group.lag())),
                 unread.isEmpty() ? progress : unread,

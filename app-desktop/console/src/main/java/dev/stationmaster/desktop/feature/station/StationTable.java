@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Facts;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.UnreadText;
 import dev.stationmaster.gateway.contract.StationView;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ final class StationTable {
             Long oldest = group.oldestUnsettledMillis();
             lines.add(new Line(
                     t("map.table.group"),
-                    group.name(),
+                    GroupLabel.of(group.name()),
                     Stream.of(
                                     StationMap.members(group),
                                     StationMap.protocols(group),

@@ -8,6 +8,7 @@ import dev.stationmaster.engine.stationclient.PublishResult;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationMessage;
 import dev.stationmaster.engine.stationclient.TimingProperties;
+import dev.stationmaster.engine.stationclient.TopicAddress;
 import dev.stationmaster.grpc.v1.Delivery;
 import dev.stationmaster.grpc.v1.Header;
 import dev.stationmaster.grpc.v1.Message;
@@ -30,7 +31,10 @@ final class GrpcMessages {
     private GrpcMessages() {}
 
     /// Why the message could not be stored unchanged; `""` if it can.
-    static String problem(Message message) {
+    static String problem(Message message, boolean hasTopic) {
+        if (hasTopic && !message.getKey().isEmpty()) {
+            return "a message to a topic cannot have a key; the topic picks the partition";
+        }
         if (!message.getId().isEmpty() && !MessageHeaders.isAllowed(ID_HEADER, message.getId())) {
             return "the ID " + VALUE_RULE;
         }
@@ -54,7 +58,7 @@ final class GrpcMessages {
         return "";
     }
 
-    static Publication toPublication(String station, Message message) {
+    static Publication toPublication(TopicAddress address, boolean hasTopic, Message message) {
         List<HeaderBlock.Header> headers = new ArrayList<>();
         if (!message.getId().isEmpty()) {
             headers.add(new HeaderBlock.Header(ID_HEADER, message.getId()));
@@ -65,9 +69,9 @@ final class GrpcMessages {
         }
         Optional<String> key = message.getKey().isEmpty() ? Optional.empty() : Optional.of(message.getKey());
         return new Publication(
-                station,
-                key,
-                false,
+                address.station(),
+                hasTopic ? address.key() : key,
+                hasTopic,
                 headers,
                 NO_PROPERTIES,
                 message.getPayload().toByteArray(),
@@ -120,6 +124,7 @@ final class GrpcMessages {
                 message.addHeaders(Header.newBuilder().setName(header.name()).setValue(header.value()));
             }
         }
+        TopicAddress address = stored.address();
         return Delivery.newBuilder()
                 .setId(id)
                 .setMessage(message)
@@ -128,6 +133,7 @@ final class GrpcMessages {
                 .setStoredAtUnixNanos(stored.timeNanos())
                 .setAttempt(attempt)
                 .setProducer(stored.producer())
+                .setTopic(address.key().isPresent() ? address.topic() : "")
                 .build();
     }
 }

@@ -1,16 +1,19 @@
 package dev.stationmaster.engine.grpc;
 
+import dev.stationmaster.engine.message.MessageTopics;
 import dev.stationmaster.engine.session.ProtocolMeters.Refusal;
 import dev.stationmaster.engine.stationclient.PublishResult;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationSpec;
+import dev.stationmaster.engine.stationclient.TopicAddress;
 import dev.stationmaster.grpc.v1.Message;
 import dev.stationmaster.grpc.v1.PublishRequest;
 import dev.stationmaster.grpc.v1.PublishResponse;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A call of `Publish` or `PublishStream`.
@@ -70,30 +73,56 @@ final class PublishCall extends StationCall<PublishResponse> {
             return;
         }
         PublishRequest request = RequestParser.parsePublish(bytes);
-        String station = request.getStation();
-        if (station.isEmpty() || !station.equals(validStation)) {
-            Statuses.requireName("Station", station);
-            validStation = station;
+        boolean hasTopic = !request.getTopic().isEmpty();
+        if (hasTopic && !client.queuesKnown().isDone()) {
+            client.onExecutor(client.queuesKnown()).whenComplete((_, _) -> run(this::publishWaiting));
+            return;
         }
-        if (!client.mayWrite(station)) {
+        TopicAddress address = hasTopic ? topicOf(request) : stationOf(request);
+        String station = address.station();
+        if (hasTopic && !client.topics().mayWrite(station, request.getTopic())) {
+            throw new StationException(
+                    StationException.Kind.NOT_ALLOWED, client.topics().writeRefusal(station, request.getTopic()));
+        }
+        if (!hasTopic && !client.mayWrite(station)) {
             throw Statuses.denied(client.identity().user(), "write to", station);
         }
         if (!hasDeclaredStation && client.station(station).isEmpty()) {
             hasDeclaredStation = true;
             login.administer(
                     this,
-                    () -> client.admin()
-                            .declareStation(station, StationSpec.AUTOMATIC)
+                    () -> (hasTopic
+                                    ? client.admin().declareTopicStation()
+                                    : client.admin().declareStation(station, StationSpec.AUTOMATIC))
                             .thenRun(() -> run(this::publishWaiting)));
             return;
         }
         waiting = null;
         releaseRequest();
-        publish(request);
+        publish(request, address, hasTopic);
         advance();
     }
 
-    private void publish(PublishRequest request) {
+    private TopicAddress stationOf(PublishRequest request) {
+        String station = request.getStation();
+        if (station.isEmpty() || !station.equals(validStation)) {
+            Statuses.requireName("Station", station);
+            validStation = station;
+        }
+        return new TopicAddress(station, Optional.empty());
+    }
+
+    private TopicAddress topicOf(PublishRequest request) {
+        String problem = request.getStation().isEmpty()
+                ? MessageTopics.publishProblem(request.getTopic())
+                : "the request has both a station and a topic";
+        if (!problem.isEmpty()) {
+            throw Statuses.invalid(problem);
+        }
+        return login.client().locate(request.getTopic());
+    }
+
+    private void publish(PublishRequest request, TopicAddress address, boolean hasTopic) {
         Batch batch = new Batch(request.getMessagesCount());
         unanswered.addLast(batch);
         unansweredMessages += batch.results.length;
@@ -101,9 +130,9 @@ final class PublishCall extends StationCall<PublishResponse> {
             int index = i;
             Message message = request.getMessages(index);
             login.row().onMessageReceived(message.getSerializedSize());
-            String problem = GrpcMessages.problem(message);
+            String problem = GrpcMessages.problem(message, hasTopic);
             if (problem.isEmpty()) {
-                login.client().publish(GrpcMessages.toPublication(request.getStation(), message), result -> {
+                login.client().publish(GrpcMessages.toPublication(address, hasTopic, message), result -> {
                     setResult(batch, index, result);
                     if (batch.missing == 0) {
                         run(this::advance);

@@ -34,6 +34,9 @@ final class ClientIdRegistry {
         /// Closes it, and completes when its session is ready for the next connection.
         CompletableFuture<Void> evict();
 
+        /// As [#evict], for an administrator.
+        CompletableFuture<Void> disconnect(String reason);
+
         /// The session's record was deleted or names another connection, possibly before this one wrote it.
         void onRecordChanged();
     }

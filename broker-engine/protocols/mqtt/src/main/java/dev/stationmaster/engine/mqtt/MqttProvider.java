@@ -8,6 +8,7 @@ import dev.stationmaster.engine.stationclient.TopicAddress;
 
 /// Provides MQTT. Thread-safe.
 public final class MqttProvider extends ChannelProvider<MqttServer> {
+    private final ProtocolHost host;
     private final String anonymousUser;
     private final int inflightMax;
     private final long startNanos = System.nanoTime();
@@ -17,6 +18,7 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
     /// @param inflightMax unacknowledged deliveries to a client that cannot state a Receive Maximum
     public MqttProvider(ProtocolHost host, int port, String anonymousUser, int inflightMax) {
         super(host, "MQTT", port);
+        this.host = host;
         this.anonymousUser = anonymousUser;
         this.inflightMax = inflightMax;
     }
@@ -29,6 +31,7 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
     @Override
     public void serve(ProtocolApi api) {
         new PublishApi(() -> server().services()).serve(api);
+        new SessionApi(api, () -> server().services(), () -> host.hasTables(SessionRecords.TABLE)).serve(api);
     }
 
     @Override

@@ -248,6 +248,12 @@ final class MqttSession implements ClientIdRegistry.Holder {
     }
 
     @Override
+    public CompletableFuture<Void> disconnect(String reason) {
+        client.executor().execute(() -> connection.close(ClosedReason.KICKED, reason));
+        return released;
+    }
+
+    @Override
     public void onRecordChanged() {
         client.executor().execute(() -> opened.thenRun(this::verifyRecord));
     }

@@ -207,6 +207,14 @@ final class SessionRecords {
         });
     }
 
+    /// Ends a session now. Blocks, and fails with `CONFLICT` if its record has changed or it is already being ended.
+    void delete(String name, Revised found) {
+        if (isBeingEnded(found.record().presence(), System.currentTimeMillis())) {
+            throw new StationException(Kind.CONFLICT, "the session is being deleted");
+        }
+        end(name, found.record(), found.revision());
+    }
+
     private SessionRecord asDisconnected(SessionRecord record) {
         Presence presence = record.presence();
         return presence.state() == State.CONNECTED
