@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import dev.stationmaster.gateway.contract.MqttSessionsView;
 
 /// Real MQTT clients on several nodes, as the API and the command line list and delete their sessions.
 @NeedsPosix
@@ -71,6 +72,11 @@ class MqttSessionAdminTest {
                     .containsPattern("memphis_cg_offline_session\\{.*" + group + ".*ms-pumps.*} 1");
         });
         assertThat(run("status")).doesNotContain(group);
+        run("station", "rm", "ms-pumps", "--yes");
+        eventually(() -> assertThat(link.mqttSessions("süd", MqttSessionsView.Order.ID, 0, 1).sessions().getFirst().backlog())
+                .as("with the copies from the deleted station")
+                .isEqualTo(3));
+        assertThat(link.mqttSession(new MqttSessionRequests.Query(id, "", 0, 1)).savedCopies()).isEqualTo(2);
         assertThat(attempt("session", "rm", id).err()).contains("3 undelivered messages are discarded");
 
         assertThat(run("session", "rm", id, "--yes")).contains("discarded 3 undelivered messages");

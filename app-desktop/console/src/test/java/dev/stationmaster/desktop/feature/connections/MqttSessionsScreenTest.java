@@ -81,7 +81,7 @@ class MqttSessionsScreenTest {
 
     @Test
     void maskedFieldsOfAWillStayMasked() {
-        MqttSessionDetails details = MaskedViews.wrap(link, FieldMask.of(List.of("token")))
+        MqttSessionDetails details = MaskedViews.wrap(link, new FieldMask(List.of("token")))
                 .mqttSession(new MqttSessionRequests.Query(PreviewSessions.HOME, "", 0, 1));
 
         assertThat(MqttSessionText.payload(details.will())).contains("token").doesNotContain("s3cret");

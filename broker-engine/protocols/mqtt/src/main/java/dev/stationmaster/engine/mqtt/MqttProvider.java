@@ -5,6 +5,7 @@ import dev.stationmaster.engine.protocolserver.ProtocolApi;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.protocolserver.ProtocolHost;
 import dev.stationmaster.engine.stationclient.TopicAddress;
+import java.util.Optional;
 
 /// Provides MQTT. Thread-safe.
 public final class MqttProvider extends ChannelProvider<MqttServer> {
@@ -32,6 +33,14 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
     public void serve(ProtocolApi api) {
         new PublishApi(() -> server().services()).serve(api);
         new SessionApi(api, () -> server().services(), () -> host.hasTables(SessionRecords.TABLE)).serve(api);
+        api.aroundDeletions((station, delete) -> {
+            Optional<MqttServer> server = usedServer();
+            if (server.isPresent()) {
+                return server.get().deleteStation(station, delete);
+            }
+            boolean _ = delete.getAsBoolean();
+            return "";
+        });
     }
 
     @Override

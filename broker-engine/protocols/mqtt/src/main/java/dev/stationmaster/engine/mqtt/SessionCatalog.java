@@ -27,8 +27,8 @@ final class SessionCatalog {
     // Guarded by `this`.
     private final NavigableMap<String, Entry> entries = new TreeMap<>();
 
-    /// @param info null while the session is being deleted, and if its record is not readable
-    private record Entry(long revision, @Nullable MqttSessionInfo info, boolean hasCopies) {}
+    /// @param info null, like `owner`, while the session is being deleted, and if its record is not readable
+    private record Entry(long revision, @Nullable MqttSessionInfo info, SavedCopyCounter.@Nullable Owner owner) {}
 
     SessionCatalog(StationServices stations) {
         this.view = stations.table(SessionRecords.TABLE).view();
@@ -68,13 +68,9 @@ final class SessionCatalog {
                 version, page, page.size() < PAGE_SIZE ? null : page.getLast().group());
     }
 
-    /// The records of the sessions for which messages were ever copied.
-    synchronized List<StoredRecord> withCopies() {
+    synchronized List<SavedCopyCounter.Owner> all() {
         String _ = update();
-        return entries.entrySet().stream()
-                .filter(entry -> entry.getValue().hasCopies())
-                .flatMap(entry -> view.get(entry.getKey()).stream())
-                .toList();
+        return entries.values().stream().flatMap(entry -> Stream.ofNullable(entry.owner())).toList();
     }
 
     /// @return a version that is the same on all nodes: a write raises the last revision, a deletion lowers the count
@@ -95,11 +91,11 @@ final class SessionCatalog {
         try {
             SessionRecord record = SessionRecord.parse(stored);
             if (record.presence().state() != SessionRecord.State.ENDING) {
-                return new Entry(stored.revision(), infoOf(stored.key(), record), record.saved() != null);
+                return new Entry(stored.revision(), infoOf(stored.key(), record), SavedCopyCounter.Owner.of(stored.key(), record, stored.revision()));
             }
         } catch (StationException e) {
             LOG.warn("An MQTT session is not listed: {}", e.getMessage());
         }
-        return new Entry(stored.revision(), null, false);
+        return new Entry(stored.revision(), null, null);
     }
 }

@@ -44,7 +44,7 @@ final class SessionInspector {
     }
 
     MqttSessionRequests.SavedCopies savedCopies() {
-        return copies.countAll(catalog.withCopies());
+        return copies.countAll(catalog.all());
     }
 
     MqttSessionDetails details(MqttSessionRequests.Query query) {
@@ -101,7 +101,7 @@ final class SessionInspector {
 
     private @Nullable Long savedCopiesOf(String name, SessionRecords.Revised session) {
         try {
-            return copies.count(name, session);
+            return copies.count(SavedCopyCounter.Owner.of(name, session.record(), session.revision()));
         } catch (StationException _) {
             return null;
         }
