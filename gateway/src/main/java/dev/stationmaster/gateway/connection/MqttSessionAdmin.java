@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Lists, describes and deletes MQTT sessions through the nodes. Thread-safe.
 public final class MqttSessionAdmin {
-    private static final String UNKNOWN = "SM-SESSION-UNKNOWN";
+    private static final String UNKNOWN = "SM-MQTT-SESSION-UNKNOWN";
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(8);
     private static final Duration DELETE_TIMEOUT = Duration.ofSeconds(30);
 

@@ -49,6 +49,6 @@ public record MqttSessionDirectory(String version, Map<String, MqttSessionInfo> 
 
     private static Listing page(BrokerLink link, ListRequest request, Duration timeout) {
         return new MqttNodeRequests(link)
-                .send(MqttSessionRequests.LIST, request, Listing.class, timeout, "SM-SESSION-UNKNOWN");
+                .send(MqttSessionRequests.LIST, request, Listing.class, timeout, "SM-MQTT-SESSION-UNKNOWN");
     }
 }

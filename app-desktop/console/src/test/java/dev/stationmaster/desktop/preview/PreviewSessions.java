@@ -55,7 +55,7 @@ public final class PreviewSessions {
         MqttSessionInfo session = stored.stream()
                 .filter(each -> each.clientId().equals(query.clientId()))
                 .findFirst()
-                .orElseThrow(() -> LinkException.refused("SM-SESSION-UNKNOWN", "No such session"));
+                .orElseThrow(() -> LinkException.refused("SM-MQTT-SESSION-UNKNOWN", "No such session"));
         int count = session.online() ? 1200 : 1;
         List<MqttSessionDetails.Filter> matching = IntStream.range(1000, 1000 + count)
                 .mapToObj(i -> new MqttSessionDetails.Filter(

@@ -10,6 +10,7 @@ import dev.stationmaster.engine.contract.MqttSessionDetails;
 import dev.stationmaster.engine.contract.MqttSessionRequests;
 import dev.stationmaster.engine.mqtt.MqttTestClient;
 import dev.stationmaster.gateway.contract.Diagnosis;
+import dev.stationmaster.gateway.contract.MqttSessionsView;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import java.io.IOException;
 import java.net.URI;
@@ -21,7 +22,6 @@ import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import dev.stationmaster.gateway.contract.MqttSessionsView;
 
 /// Real MQTT clients on several nodes, as the API and the command line list and delete their sessions.
 @NeedsPosix
@@ -73,10 +73,14 @@ class MqttSessionAdminTest {
         });
         assertThat(run("status")).doesNotContain(group);
         run("station", "rm", "ms-pumps", "--yes");
-        eventually(() -> assertThat(link.mqttSessions("süd", MqttSessionsView.Order.ID, 0, 1).sessions().getFirst().backlog())
+        eventually(() -> assertThat(link.mqttSessions("süd", MqttSessionsView.Order.ID, 0, 1)
+                        .sessions()
+                        .getFirst()
+                        .backlog())
                 .as("with the copies from the deleted station")
                 .isEqualTo(3));
-        assertThat(link.mqttSession(new MqttSessionRequests.Query(id, "", 0, 1)).savedCopies()).isEqualTo(2);
+        assertThat(link.mqttSession(new MqttSessionRequests.Query(id, "", 0, 1)).savedCopies())
+                .isEqualTo(2);
         assertThat(attempt("session", "rm", id).err()).contains("3 undelivered messages are discarded");
 
         assertThat(run("session", "rm", id, "--yes")).contains("discarded 3 undelivered messages");

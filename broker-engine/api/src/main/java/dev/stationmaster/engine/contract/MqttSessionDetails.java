@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param backlog undelivered and unacknowledged messages, including `savedCopies`; null if a part is unknown
 /// @param groups its consumer groups, by station
-/// @param savedCopies messages that are kept for it although their station has removed them or is deleted; null if unknown
+/// @param savedCopies messages that are kept for it although their station has removed them or is deleted; null if
+/// unknown
 /// @param filters ascending by their text
 /// @param matchingFilters how many of all `filterCount` match the request
 public record MqttSessionDetails(

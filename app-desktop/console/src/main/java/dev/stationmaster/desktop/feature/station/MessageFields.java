@@ -6,7 +6,6 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.traffic.MessageDraft;
-import dev.stationmaster.engine.message.MessageTopics;
 import dev.stationmaster.gateway.contract.MessageTiming;
 import dev.stationmaster.gateway.contract.StationView;
 import java.util.List;
@@ -69,12 +68,12 @@ final class MessageFields {
         timing = new TimingFields(life, !StationName.isStream(station.name()));
         attributes = new VBox(8, labeled("send-headers", t("station.send.headers"), headers), row, timing.node());
         if (!StationName.isStream(station.name())) {
-            attributes.getChildren().add(2, topicRow(station.name()));
+            attributes.getChildren().add(2, topicRow());
         }
     }
 
-    private Node topicRow(String station) {
-        topic.setPromptText(t("station.send.topic.prompt", MessageTopics.ofKey(station, "devices/d1/set")));
+    private Node topicRow() {
+        topic.setPromptText(t("station.send.topic.prompt"));
         retain.setId("send-retain");
         retain.setMinWidth(Region.USE_PREF_SIZE);
         HBox.setMargin(retain, new Insets(0, 0, 6, 0));

@@ -2,9 +2,22 @@ package dev.stationmaster.engine.mqtt;
 
 import dev.stationmaster.engine.contract.MqttSessionRequests.SavedCopies;
 import dev.stationmaster.engine.stationclient.KeyFilter;
-import org.jspecify.annotations.Nullable;
+import dev.stationmaster.engine.stationclient.PartitionLog;
 import dev.stationmaster.engine.stationclient.StationClient;
+import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationMessage;
+import dev.stationmaster.engine.stationclient.StationServices;
+import dev.stationmaster.engine.stationclient.TopicAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Counts the [SavedMessage]s whose original is gone. The others still count as lag of their session's group.
 /// Thread-safe; the methods block.
@@ -43,7 +56,9 @@ final class SavedCopyCounter {
     /// Leaves out the sessions whose records suggest no copies. Those that it does not reach in time are unknown; a
     /// later call gets further.
     SavedCopies countAll(List<Owner> sessions) {
-        List<Owner> owners = sessions.stream().filter(owner -> owner.saved() != null || deletedStations(owner) > 0).toList();
+        List<Owner> owners = sessions.stream()
+                .filter(owner -> owner.saved() != null || deletedStations(owner) > 0)
+                .toList();
         Set<String> unknown = owners.stream().map(Owner::name).collect(Collectors.toCollection(HashSet::new));
         cache.keySet().retainAll(unknown);
         Map<String, Long> counts = new HashMap<>();
@@ -78,7 +93,9 @@ final class SavedCopyCounter {
     }
 
     private long deletedStations(Owner owner) {
-        return owner.stations().entrySet().stream().filter(station -> isDeleted(station.getKey(), station.getValue())).count();
+        return owner.stations().entrySet().stream()
+                .filter(station -> isDeleted(station.getKey(), station.getValue()))
+                .count();
     }
 
     private boolean isDeleted(long stationId, String name) {
@@ -104,7 +121,8 @@ final class SavedCopyCounter {
             SavedMessage copy = SavedMessage.parse(record);
             StationMessage message = copy.message();
             if (!copy.isOfDefaultStation() || copy.isCommitted(owner.saved())) {
-                originals.add(new MessagePosition(copy.stationId(), message.station(), message.partition(), message.sequence()));
+                originals.add(new MessagePosition(
+                        copy.stationId(), message.station(), message.partition(), message.sequence()));
             }
         });
         return originals;
@@ -115,7 +133,9 @@ final class SavedCopyCounter {
         List<MessagePosition> oldest = new ArrayList<>();
         for (PartitionLog log : stations.partitionsOf(TopicAddress.DEFAULT_STATION)) {
             PartitionLog.Page page = log.read(0, TOPICS);
-            long sequence = page.messages().isEmpty() ? page.through() + 1 : page.messages().getFirst().sequence();
+            long sequence = page.messages().isEmpty()
+                    ? page.through() + 1
+                    : page.messages().getFirst().sequence();
             oldest.add(new MessagePosition(log.stationId(), TopicAddress.DEFAULT_STATION, log.number(), sequence));
         }
         return oldest;

@@ -70,7 +70,9 @@ final class SessionCatalog {
 
     synchronized List<SavedCopyCounter.Owner> all() {
         String _ = update();
-        return entries.values().stream().flatMap(entry -> Stream.ofNullable(entry.owner())).toList();
+        return entries.values().stream()
+                .flatMap(entry -> Stream.ofNullable(entry.owner()))
+                .toList();
     }
 
     /// @return a version that is the same on all nodes: a write raises the last revision, a deletion lowers the count
@@ -91,7 +93,10 @@ final class SessionCatalog {
         try {
             SessionRecord record = SessionRecord.parse(stored);
             if (record.presence().state() != SessionRecord.State.ENDING) {
-                return new Entry(stored.revision(), infoOf(stored.key(), record), SavedCopyCounter.Owner.of(stored.key(), record, stored.revision()));
+                return new Entry(
+                        stored.revision(),
+                        infoOf(stored.key(), record),
+                        SavedCopyCounter.Owner.of(stored.key(), record, stored.revision()));
             }
         } catch (StationException e) {
             LOG.warn("An MQTT session is not listed: {}", e.getMessage());
