@@ -207,6 +207,14 @@ final class SessionRecords {
         });
     }
 
+    /// Ends a session now. Blocks, and fails with `CONFLICT` if its record has changed or it is already being ended.
+    void delete(String name, Revised found) {
+        if (isBeingEnded(found.record().presence(), System.currentTimeMillis())) {
+            throw new StationException(Kind.CONFLICT, "the session is being deleted");
+        }
+        end(name, found.record(), found.revision());
+    }
+
     private SessionRecord asDisconnected(SessionRecord record) {
         Presence presence = record.presence();
         return presence.state() == State.CONNECTED
@@ -251,8 +259,11 @@ final class SessionRecords {
         }
         RecordTable saved = stations.table(SavedMessage.TABLE);
         List<CompletableFuture<Long>> deletions = new ArrayList<>();
-        if (!record.stations().isEmpty() || record.saved() != null) {
-            SavedMessage.forEach(saved, name, record, copy -> deletions.add(saved.delete(copy.key(), RecordTable.ANY)));
+        if (!record.stations().isEmpty()
+                || record.saved() != null
+                || !record.subscriptions().isEmpty()) {
+            SavedMessage.forEach(
+                    saved, name, record.id(), copy -> deletions.add(saved.delete(copy.key(), RecordTable.ANY)));
         }
         deletions.forEach(BlockingCalls::await);
         await(table.delete(name, current));
