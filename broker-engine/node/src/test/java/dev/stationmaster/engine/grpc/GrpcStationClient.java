@@ -5,6 +5,7 @@ import dev.stationmaster.engine.boot.StationTestClient;
 import dev.stationmaster.grpc.v1.ConsumeResponse;
 import dev.stationmaster.grpc.v1.Delivery;
 import dev.stationmaster.grpc.v1.Message;
+import dev.stationmaster.grpc.v1.PublishRequest;
 import dev.stationmaster.grpc.v1.PublishResult;
 import dev.stationmaster.grpc.v1.Settle;
 import io.grpc.Status;
@@ -36,6 +37,22 @@ public final class GrpcStationClient implements StationTestClient {
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
                 return Outcome.NOT_ALLOWED;
+            }
+            throw e;
+        }
+    }
+
+    /// @return false if the user may not
+    public boolean publishToTopic(String topic) {
+        PublishRequest request = PublishRequest.newBuilder()
+                .setTopic(topic)
+                .addMessages(Message.newBuilder())
+                .build();
+        try {
+            return channel.startPublish(request).next().getResults(0).hasStored();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
+                return false;
             }
             throw e;
         }

@@ -17,6 +17,7 @@ import com.rabbitmq.client.ShutdownSignalException;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.boot.StationTestClient;
 import dev.stationmaster.engine.boot.TestProtocol;
+import dev.stationmaster.engine.grpc.GrpcStationClient;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.metadata.Permissions;
 import dev.stationmaster.metadata.User.UserType;
@@ -147,6 +148,7 @@ class TopicRightsTest extends MqttClusterSupport {
             case "AMQP binding on amq.topic" -> isCopiedFor(user, topic);
             case "AMQP publish to the station" -> publishes(TestProtocol.AMQP, user, station);
             case "AMQP consume the station" -> joins(TestProtocol.AMQP, user, station);
+            case "gRPC Publish to a topic" -> publishesOverGrpc(user, topic);
             case "gRPC Publish to the station" -> publishes(TestProtocol.GRPC, user, station);
             case "gRPC Consume" -> joins(TestProtocol.GRPC, user, station);
             case "NATS, SDKs, REST: produce" -> publishes(TestProtocol.NATS, user, station);
@@ -208,6 +210,13 @@ class TopicRightsTest extends MqttClusterSupport {
         } catch (ShutdownSignalException refused) {
             assertThat(refused).hasMessageContaining("ACCESS_REFUSED");
             return false;
+        }
+    }
+
+    private static boolean publishesOverGrpc(String user, String topic) {
+        try (GrpcStationClient client =
+                new GrpcStationClient(cluster.config(1).protocols().grpc(), user, ProtocolCluster.PASSWORD)) {
+            return client.publishToTopic(topic);
         }
     }
 
