@@ -1,5 +1,8 @@
 package dev.stationmaster.desktop.link;
 
+import dev.stationmaster.engine.contract.MqttPublishRequest;
+import dev.stationmaster.engine.contract.MqttSessionDetails;
+import dev.stationmaster.engine.contract.MqttSessionRequests;
 import dev.stationmaster.gateway.contract.ActivityView;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
@@ -23,6 +26,8 @@ import dev.stationmaster.gateway.contract.MendPreview;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
+import dev.stationmaster.gateway.contract.MqttSessionNamesView;
+import dev.stationmaster.gateway.contract.MqttSessionsView;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.NotificationsView;
 import dev.stationmaster.gateway.contract.OrderView;
@@ -47,6 +52,7 @@ import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.contract.StreamChange;
 import dev.stationmaster.gateway.contract.StreamLimits;
+import dev.stationmaster.gateway.contract.TopicPublishRequest;
 import dev.stationmaster.gateway.contract.UndoneView;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
@@ -97,6 +103,19 @@ public interface ConsoleLink {
     ConnectionsLink connections();
 
     ExchangesLink exchanges();
+
+    MqttSessionsView mqttSessions(String filter, MqttSessionsView.Order order, int offset, int limit);
+
+    MqttSessionDetails mqttSession(MqttSessionRequests.Query query);
+
+    MqttSessionRequests.Deleted deleteMqttSession(String clientId);
+
+    /// None from a gateway of an earlier release.
+    ///
+    /// @param knownVersion of the last response, or `""`
+    MqttSessionNamesView mqttSessionNames(String knownVersion);
+
+    MqttPublishRequest.Published publish(TopicPublishRequest request);
 
     ClusterView cluster();
 

@@ -13,6 +13,7 @@ import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.MessageQuery;
 import dev.stationmaster.desktop.live.Lifetime;
@@ -82,6 +83,8 @@ final class MessagesPane {
     private List<String> fields = List.of();
     /// A time without a day is one of today.
     private boolean showsDays;
+    /// Set by the first message that has one.
+    private boolean showsTopics;
     private List<StationView.Partition> partitions = List.of();
 
     /// @param sendAgain offers a message to be changed and sent; empty where messages are not sent from here
@@ -220,7 +223,10 @@ final class MessagesPane {
         ZoneId zone = Figures.zone();
         long todayMillis = LocalDate.now(zone).atStartOfDay(zone).toInstant().toEpochMilli();
         boolean hasOlder = view.messages().stream().anyMatch(message -> message.storedMillis() < todayMillis);
-        if (!wanted.equals(fields) || hasOlder != showsDays) {
+        boolean hasTopics = showsTopics
+                || view.messages().stream().anyMatch(message -> !message.topic().isEmpty());
+        if (!wanted.equals(fields) || hasOlder != showsDays || hasTopics != showsTopics) {
+            showsTopics = hasTopics;
             showsDays = hasOlder;
             fields = wanted;
             columns();
@@ -353,7 +359,7 @@ final class MessagesPane {
     private void columns() {
         TableColumn<Message, Message> source = isStream
                 ? Tables.text(t("messages.subject"), 100, Message::subject, "mono")
-                : Tables.text(t("messages.producer"), 78, Message::producer);
+                : Tables.text(t("messages.producer"), 78, row -> GroupLabel.of(row.producer()));
         TableColumn<Message, Message> size =
                 Tables.text(t("messages.size"), 60, row -> Figures.bytes(row.size()), "figure", "muted");
         TableColumn<Message, Message> delivery = Tables.column(t("messages.delivery"), 66, MessagesPane::delivery);
@@ -367,6 +373,11 @@ final class MessagesPane {
                 source,
                 size,
                 delivery));
+        if (showsTopics) {
+            columns.add(
+                    columns.indexOf(source),
+                    Tables.text(t("messages.topic"), 130, row -> VisibleText.line(row.topic()), "mono"));
+        }
         List<String> chosen = chooser.chosen();
         Stream.concat(chosen.stream(), fields.stream().limit(FIELDS_MAX))
                 .distinct()
@@ -391,7 +402,7 @@ final class MessagesPane {
             marks.getChildren()
                     .add(new Icon(DeliveryMarks.glyph(group.state()), 11, "tone-" + DeliveryMarks.tone(group.state())));
             words.append(words.isEmpty() ? "" : ", ")
-                    .append(group.group())
+                    .append(GroupLabel.of(group.group()))
                     .append(' ')
                     .append(t("messages.state." + group.state()));
         }
