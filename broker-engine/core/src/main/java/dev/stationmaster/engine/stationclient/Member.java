@@ -53,6 +53,9 @@ public final class Member {
     /// Handed over or in the backlog.
     private final Map<Position, Delivery> unsettled = new LinkedHashMap<>();
 
+    /// The acks that await their confirmation. A new leader may deliver their messages once more before it gets them.
+    private final Map<Position, CompletableFuture<Void>> confirming = new HashMap<>(0);
+
     private final ArrayDeque<Arrival> backlog = new ArrayDeque<>(1);
 
     /// By partition: the ack subject of the newest settlement since the last flush.
@@ -302,7 +305,15 @@ public final class Member {
             return;
         }
         pullers.get(partition - 1).onMessage();
-        Delivery held = unsettled.get(new Position(partition, ack.sequence()));
+        Position position = new Position(partition, ack.sequence());
+        CompletableFuture<Void> confirmation = confirming.get(position);
+        if (confirmation != null) {
+            credit.add(0, -1);
+            inbox.sendConfirmed(partition(partition), frame.reply(), Settlement.ACK.payload(""))
+                    .thenRun(() -> confirmation.complete(null));
+            return;
+        }
+        Delivery held = unsettled.get(position);
         if (held != null) {
             held.ackSubject = frame.reply();
             credit.add(0, -1);
@@ -452,8 +463,14 @@ public final class Member {
 
     CompletableFuture<Void> settleConfirmed(Delivery delivery, Settlement settlement, String reason) {
         if (tryRelease(delivery, settlement)) {
-            return inbox.sendConfirmed(
+            CompletableFuture<Void> confirmation = inbox.sendConfirmed(
                     partition(delivery.partition()), delivery.ackSubject, settlement.payload(reason));
+            if (settlement == Settlement.ACK && subscription == null) {
+                Position position = positionOf(delivery);
+                confirming.put(position, confirmation);
+                confirmation.whenComplete((_, _) -> confirming.remove(position));
+            }
+            return confirmation;
         }
         return delivery.resent != null
                 ? CompletableFuture.completedFuture(null)

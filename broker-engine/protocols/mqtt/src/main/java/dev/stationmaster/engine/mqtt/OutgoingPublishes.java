@@ -140,7 +140,7 @@ final class OutgoingPublishes {
             PacketWriter.Options requested,
             Receipt receipt,
             @Nullable MessagePosition position) {
-        if (position != null && !received.isEmpty() && received.remove(position)) {
+        if (position != null && !received.isEmpty() && received.contains(position)) {
             receipt.ack();
             return true;
         }
