@@ -169,12 +169,15 @@ final class ComparedDevice implements AutoCloseable {
     void disconnect(boolean sendsPacket) throws IOException {
         compare();
         walk.note(id + (sendsPacket ? " disconnects" : " is cut off"));
+        boolean mayBeClosed = isUnreachable();
         state = State.OFFLINE;
         reference.disconnect(sendsPacket);
         try {
             client.disconnect(sendsPacket);
         } catch (IOException e) {
-            onConnectionLost(e);
+            if (!mayBeClosed || e instanceof SocketTimeoutException) {
+                onConnectionLost(e);
+            }
         }
     }
 
@@ -228,6 +231,16 @@ final class ComparedDevice implements AutoCloseable {
             readReference();
             isDone =
                     tryOnCluster(() -> client.readUntil(() -> expected.missing().isEmpty()));
+        }
+    }
+
+    /// A deletion disconnects a persistent session that leaves older messages of the default station unacknowledged.
+    void acknowledgeOlderMessages() throws IOException {
+        if (isOnline() && isPersistent()) {
+            readReference();
+            if (!expected.missing().stream().allMatch(walk::isInStation)) {
+                compare();
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageIdVariableHeader;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttQoS;
+import io.netty.handler.codec.mqtt.MqttReasonCodeAndPropertiesVariableHeader;
 import io.netty.handler.codec.mqtt.MqttSubAckMessage;
 import java.io.IOException;
 import java.util.HashSet;
@@ -163,9 +164,15 @@ final class ComparisonClient implements AutoCloseable {
                 unreleased.remove(packetId);
                 acknowledge(MqttMessageType.PUBCOMP, packetId);
             }
-            case DISCONNECT -> throw new IOException("the broker sent " + packet);
+            case DISCONNECT -> throw new IOException("the broker sent DISCONNECT " + describe(packet));
             default -> throw new AssertionError("unexpected packet " + packet);
         }
+    }
+
+    private static String describe(MqttMessage disconnect) {
+        var header = (MqttReasonCodeAndPropertiesVariableHeader) disconnect.variableHeader();
+        return "0x" + Integer.toHexString(code(disconnect)) + " "
+                + header.properties().listAll();
     }
 
     private void acknowledge(MqttMessageType type, int packetId) throws IOException {

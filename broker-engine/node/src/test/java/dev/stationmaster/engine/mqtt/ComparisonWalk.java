@@ -192,12 +192,15 @@ final class ComparisonWalk {
         publisher.publish(message);
     }
 
-    private void toggleStation(String name) throws InterruptedException {
+    private void toggleStation(String name) throws IOException, InterruptedException {
         if (stations.add(name)) {
             int partitions = 1 + random.nextInt(2);
             note("station " + name + " is created with " + partitions + " partitions");
             cluster.createStation(name, partitions);
             return;
+        }
+        for (ComparedDevice device : devices) {
+            device.acknowledgeOlderMessages();
         }
         note("station " + name + " is deleted");
         count(Event.DELETIONS);

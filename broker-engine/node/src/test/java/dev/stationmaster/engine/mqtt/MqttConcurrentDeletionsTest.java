@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A filter that begins with a wildcard concerns every station, so any deletion can fall into any of its steps.
+/// Deletions that overlap with a SUBSCRIBE, unacknowledged messages, each other or a node's failure.
 @IntegrationTest
 class MqttConcurrentDeletionsTest extends MqttClusterSupport {
     private static final int STATIONS = 12;
@@ -77,6 +77,22 @@ class MqttConcurrentDeletionsTest extends MqttClusterSupport {
             resent.addAll(resumed.take(1));
         }
         assertThat(resent).containsAll(stations).hasSize(STATIONS + 1);
+    }
+
+    @Test
+    void unacknowledgedMessagesFromBeforeAStationStayFirst() throws Exception {
+        MqttTestClient device = connect(v3("deaf").cleanSession(false));
+        device.subscribe("brief/command", 1);
+        MqttTestClient publisher = connect(v5(""));
+        publisher.publish("brief/command", "before");
+        assertThat(device.receive().text()).isEqualTo("before");
+        cluster.createStation("brief", 1);
+        publisher.publish("brief/command", "during");
+        assertThat(device.receive().text()).isEqualTo("during");
+
+        deleteAll(List.of("brief")).join();
+
+        assertThat(connect(v3("deaf").cleanSession(false)).take(2)).containsExactly("before", "during");
     }
 
     @Test

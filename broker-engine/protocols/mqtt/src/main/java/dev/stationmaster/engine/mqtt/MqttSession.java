@@ -274,11 +274,14 @@ final class MqttSession implements ClientIdRegistry.Holder {
     public CompletableFuture<List<ShareMember>> onDeletionStep(DeletionSteps.Step step) {
         return CompletableFuture.supplyAsync(() -> opened, client.executor())
                 .thenCompose(isOpen -> isOpen)
-                .thenCompose(
-                        _ -> parts == null || isClosing ? CompletableFuture.completedFuture(null) : run(step, parts))
-                .thenCompose(_ -> isClosing
-                        ? released.thenApply(_ -> List.of())
-                        : CompletableFuture.completedFuture(cleanShares(step)));
+                .thenComposeAsync(
+                        _ -> parts == null || isClosing ? CompletableFuture.completedFuture(null) : run(step, parts),
+                        client.executor())
+                .thenComposeAsync(
+                        _ -> isClosing
+                                ? released.thenApply(_ -> List.of())
+                                : CompletableFuture.completedFuture(cleanShares(step)),
+                        client.executor());
     }
 
     private CompletableFuture<Void> run(DeletionSteps.Step step, Parts open) {

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -118,6 +119,10 @@ final class OutgoingPublishes {
                     ? sent
                     : new InFlight(sent.qos(), receipts.apply(at), at);
         });
+    }
+
+    boolean hasInFlight(Predicate<MessagePosition> which) {
+        return inFlight.values().stream().map(InFlight::position).anyMatch(at -> at != null && which.test(at));
     }
 
     boolean hasRetainedInFlight() {

@@ -64,6 +64,9 @@ final class SessionSources {
         /// By partition: the highest sequence that the member has handed over.
         final Map<Integer, Long> delivered = new HashMap<>(0);
 
+        /// By partition: what the default station had handed over when this source, which waited for it, started.
+        Map<Integer, Long> olderThrough = Map.of();
+
         boolean isStarted;
         /// Whether the listener was still behind when its station was about to be deleted.
         boolean isIncomplete;
@@ -187,11 +190,14 @@ final class SessionSources {
                 && dispatcher.subscriptions().hasOlderThan(source.station());
     }
 
-    private CompletableFuture<Boolean> hasReceived(List<Long> sequences) {
-        Open source = open.values().stream()
+    private Optional<Open> defaultSource() {
+        return open.values().stream()
                 .filter(opened -> opened.source.isDefault() && !opened.source.isShared())
-                .findAny()
-                .orElse(null);
+                .findAny();
+    }
+
+    private CompletableFuture<Boolean> hasReceived(List<Long> sequences) {
+        Open source = defaultSource().orElse(null);
         if (source == null || source.source.station().partitions() != sequences.size()) {
             return CompletableFuture.completedFuture(true);
         }
@@ -243,12 +249,17 @@ final class SessionSources {
         });
     }
 
-    /// A source that has not started waits for older messages of the default station, which must come first.
+    /// A source that has not started waits for older messages of the default station, which must come first. So
+    /// must those that are unacknowledged, but the next connection would get them after the copies.
     private CompletableFuture<Boolean> isDrained(Open own, List<Long> last) {
         if (own.listener != null) {
             return own.isStarted ? own.listener.hasBuffered(last) : own.listener.hasReturned(last);
         }
-        return own.isStarted
+        boolean hasOlderInFlight = dispatcher
+                .outgoing()
+                .hasInFlight(at -> at.station().equals(TopicAddress.DEFAULT_STATION)
+                        && at.sequence() <= own.olderThrough.getOrDefault(at.partition(), 0L));
+        return own.isStarted && !hasOlderInFlight
                 ? Objects.requireNonNull(own.member).flush().thenApply(_ -> true)
                 : client.admin()
                         .describeGroup(own.source.station().name(), scope.name())
@@ -310,7 +321,10 @@ final class SessionSources {
     private void onOpened(Open opened, boolean isHeld) {
         open.put(opened.source.key(), opened);
         if (isHeld) {
-            barrier.hold(() -> start(opened));
+            barrier.hold(() -> {
+                defaultSource().ifPresent(older -> opened.olderThrough = Map.copyOf(older.delivered));
+                start(opened);
+            });
         } else {
             start(opened);
         }
