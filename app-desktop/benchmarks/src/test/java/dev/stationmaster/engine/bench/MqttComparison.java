@@ -19,8 +19,8 @@ public final class MqttComparison {
     private static final int BUFFER_BYTES = 16 * 1024;
     private static final int WINDOW = 20;
 
-    /// Below the 1,000 that Mosquitto queues for a client by default.
-    private static final int MESSAGES = 200;
+    /// Mosquitto drops what exceeds this for one client, by default.
+    private static final int MESSAGES = 1_000;
 
     private MqttComparison() {}
 
