@@ -8,7 +8,6 @@ import dev.stationmaster.engine.mqtt.ExpectedMessages.Message;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,7 +22,6 @@ final class ComparedDevice implements AutoCloseable {
     private final ComparisonClient reference;
     private final ComparisonClient client;
     private final Set<String> filters = new TreeSet<>();
-    private final Set<Message> onThisConnection = new HashSet<>();
     private State state = State.OFFLINE;
     private Session session = Session.CLEAN;
     private boolean isV5;
@@ -52,7 +50,7 @@ final class ComparedDevice implements AutoCloseable {
     ComparedDevice(String id, ComparisonWalk walk) {
         this.id = id;
         this.walk = walk;
-        this.expected = new ExpectedMessages(message -> walk.mayRepeat(message) || mayBeCollectedAgain(message));
+        this.expected = new ExpectedMessages(walk::mayRepeat);
         this.reference = new ComparisonClient(this::onReferenceMessage);
         this.client = new ComparisonClient(this::onMessage);
     }
@@ -69,21 +67,9 @@ final class ComparedDevice implements AutoCloseable {
         expected.accept(message);
         if (expected.duplicates() == duplicates) {
             walk.count(Event.MESSAGES);
-        } else if (walk.mayRepeat(message)) {
-            walk.count(Event.DUPLICATES);
         } else {
-            walk.count(Event.COLLECTED_AGAIN);
+            walk.count(Event.DUPLICATES);
         }
-        onThisConnection.add(message);
-    }
-
-    /// A station that collects QoS 0 does not know of a delivery that its killed leader had not recorded.
-    private boolean mayBeCollectedAgain(Message message) {
-        return walk.cluster().hasFaults()
-                && message.qos() == 0
-                && isPersistent()
-                && walk.isInStation(message)
-                && !onThisConnection.contains(message);
     }
 
     boolean isOnline() {
@@ -146,7 +132,6 @@ final class ComparedDevice implements AutoCloseable {
     }
 
     private void connectToCluster(boolean isPresent) throws IOException {
-        onThisConnection.clear();
         long deadline = System.nanoTime() + ComparisonCluster.RECOVERY_TIMEOUT.toNanos();
         for (boolean isRetry = false; ; isRetry = true) {
             try {

@@ -46,8 +46,6 @@ final class ComparisonWalk {
     /// The topic and payload of messages that their publisher sent more than once.
     private final Set<List<String>> publishedAgain = new HashSet<>();
 
-    private final Set<List<String>> publishedIntoStation = new HashSet<>();
-
     private record Backlog(ComparedDevice device, String station) {}
 
     /// What a run reports, so that it cannot pass by avoiding it.
@@ -58,8 +56,7 @@ final class ComparisonWalk {
         DELETIONS_WITH_RETAINED,
         DELETIONS_WITH_BACKLOG,
         LOST_CONNECTIONS,
-        DUPLICATES,
-        COLLECTED_AGAIN
+        DUPLICATES
     }
 
     /// @param owner the user who may use its stations
@@ -186,9 +183,6 @@ final class ComparisonWalk {
         } else if (message.retain()) {
             retainedInStation.remove(message.topic());
         }
-        if (isInStation) {
-            publishedIntoStation.add(List.of(message.topic(), message.text()));
-        }
         publisher.publish(message);
     }
 
@@ -257,10 +251,6 @@ final class ComparisonWalk {
         return cluster.hasFaults()
                 && (message.qos() == 1
                         || (!message.retain() && publishedAgain.contains(List.of(message.topic(), message.text()))));
-    }
-
-    boolean isInStation(Message message) {
-        return !message.retain() && publishedIntoStation.contains(List.of(message.topic(), message.text()));
     }
 
     void onPublishedAgain(Message message) {

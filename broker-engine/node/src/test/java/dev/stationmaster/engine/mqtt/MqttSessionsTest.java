@@ -9,6 +9,7 @@ import static dev.stationmaster.engine.mqtt.MqttTestClient.v5;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.boot.ProtocolCluster;
+import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.mqtt.MqttTestClient.Received;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.testing.IntegrationTest;
@@ -100,6 +101,28 @@ class MqttSessionsTest extends MqttClusterSupport {
         assertThat(open(3).connect(v3("backlog")).variableHeader().isSessionPresent())
                 .isFalse();
         assertThat(groups()).doesNotContain("mqtt-backlog");
+    }
+
+    /// The reset stands for a failover that loses the acknowledgement.
+    @Test
+    void aResumedSessionCollectsQos0ButDoesNotRepeatIt() throws Exception {
+        MqttTestClient publisher = connect(3, v5(""));
+        MqttTestClient first = connect(1, persistent("once"));
+        first.subscribe("plant/at-most-once", 0);
+        publisher.publish("plant/at-most-once", "sent");
+        assertThat(first.take(1)).containsExactly("sent");
+        first.disconnect();
+        eventually()
+                .until(() ->
+                        SessionRecord.parse(sessions().get("mqtt-once").join().orElseThrow())
+                                        .presence()
+                                        .state()
+                                == SessionRecord.State.DISCONNECTED);
+        ConsumerReset reset = new ConsumerReset("mqtt-once", ConsumerReset.To.START, 0, null, false);
+        assertThat(cluster.request(ConsumerReset.SUBJECTS + "plant$1", reset)).contains("DONE");
+        publisher.publish("plant/at-most-once", "collected");
+
+        assertThat(resume(2, "once").take(1)).containsExactly("collected");
     }
 
     @Test

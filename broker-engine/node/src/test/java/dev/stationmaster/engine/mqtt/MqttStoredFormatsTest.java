@@ -56,6 +56,17 @@ class MqttStoredFormatsTest {
     }
 
     @Test
+    void whatASessionHasSent() {
+        String json = """
+                {"version":1,"id":"s","clientId":"d","user":"u","stations":{"4":"plant"},"subscriptions":[],
+                "presence":{"state":"DISCONNECTED","process":"p","connection":"c","sinceMillis":5,"expirySeconds":60},
+                "sent":{"through":{"4":{"1":7}},"beforeMillis":3}}""";
+
+        assertThat(SessionRecord.parse(new StoredRecord("k", 1, bytes(json))).sent())
+                .isEqualTo(new SessionRecord.Sent(Map.of(4L, Map.of(1, 7L)), 3));
+    }
+
+    @Test
     void aPageOfSubscriptions() {
         String json = """
                 {"version":1,"subscriptions":[{"filter":{"shareName":"","pattern":"a/+"},"qos":1,"noLocal":false,

@@ -14,6 +14,7 @@ import io.netty.handler.codec.mqtt.MqttUnsubscribeMessage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -211,13 +212,16 @@ final class MqttSession implements ClientIdRegistry.Holder {
     /// Lets what is running finish, returns unacknowledged deliveries, and records that the connection has ended.
     void close() {
         isClosing = true;
+        Map<Long, Map<Integer, Long>> handedOver =
+                parts == null ? Map.of() : parts.dispatcher().saved().handedOver();
         onWritable();
         opened.handleAsync((_, _) -> parts, client.executor())
                 .thenCompose(this::finishRunning)
                 .thenCompose(_ -> client.close())
                 .handle((_, _) -> mayHaveRecord)
                 .thenCompose(hasRecord -> hasRecord
-                        ? services.sessions().release(scope.name(), connectionId(), expirySeconds, keepsWill)
+                        ? services.sessions()
+                                .release(scope.name(), connectionId(), expirySeconds, keepsWill, handedOver)
                         : CompletableFuture.completedFuture(null))
                 .whenComplete((_, _) -> {
                     services.clients().remove(scope.name(), this);

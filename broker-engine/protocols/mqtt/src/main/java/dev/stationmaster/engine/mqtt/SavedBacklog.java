@@ -67,6 +67,17 @@ final class SavedBacklog {
                 && message.sequence() <= sequences.getOrDefault(message.partition(), 0L);
     }
 
+    /// A copy of what the groups have handed to this connection.
+    Map<Long, Map<Integer, Long>> handedOver() {
+        Map<Long, Map<Integer, Long>> copy = new HashMap<>();
+        handedOver.forEach((stationId, sequences) -> copy.put(stationId, Map.copyOf(sequences)));
+        return copy;
+    }
+
+    boolean maybeSentEarlier(long stationId, StationMessage message) {
+        return session != null && session.sentEarlier().includes(stationId, message);
+    }
+
     /// Reads again, because the copies from a station count once it is deleted.
     void restart(long deletedStationId) {
         delivering.remove(deletedStationId);

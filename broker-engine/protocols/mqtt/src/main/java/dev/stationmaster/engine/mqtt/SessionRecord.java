@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.mqtt;
 
+import dev.stationmaster.engine.stationclient.StationMessage;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param id differs from that of an earlier session with the same client ID
 /// @param stations the names, by ID, of those on which it may have a group
 /// @param saved null unless some of its backlog was ever copied to [SavedMessage]s
+/// @param sent null until a connection has ended
 record SessionRecord(
         int version,
         String id,
@@ -22,7 +24,8 @@ record SessionRecord(
         @Nullable Will will,
         List<MqttSubscription> subscriptions,
         Map<Long, String> stations,
-        @Nullable Saved saved) {
+        @Nullable Saved saved,
+        @Nullable Sent sent) {
 
     enum State {
         CONNECTED,
@@ -62,6 +65,20 @@ record SessionRecord(
         }
     }
 
+    /// What earlier connections may have sent, although a failover has lost their acknowledgements.
+    ///
+    /// @param through by station ID and partition number, the last sequence
+    /// @param beforeMillis when a connection was last found to have ended without recording that; 0 for never
+    record Sent(Map<Long, Map<Integer, Long>> through, long beforeMillis) {
+        static final Sent NOTHING = new Sent(Map.of(), 0);
+
+        boolean includes(long stationId, StationMessage message) {
+            return TimeUnit.NANOSECONDS.toMillis(message.timeNanos()) <= beforeMillis
+                    || message.sequence()
+                            <= through.getOrDefault(stationId, Map.of()).getOrDefault(message.partition(), 0L);
+        }
+    }
+
     SessionRecord(
             int version,
             String id,
@@ -71,7 +88,7 @@ record SessionRecord(
             @Nullable Will will,
             List<MqttSubscription> subscriptions,
             Map<Long, String> stations) {
-        this(version, id, clientId, user, presence, will, subscriptions, stations, null);
+        this(version, id, clientId, user, presence, will, subscriptions, stations, null, null);
     }
 
     static SessionRecord parse(StoredRecord stored) {
@@ -86,7 +103,8 @@ record SessionRecord(
     }
 
     SessionRecord with(Presence nextPresence, @Nullable Will nextWill) {
-        return new SessionRecord(version, id, clientId, user, nextPresence, nextWill, subscriptions, stations, saved);
+        return new SessionRecord(
+                version, id, clientId, user, nextPresence, nextWill, subscriptions, stations, saved, sent);
     }
 
     long savedThrough(long stationId, int partition) {
@@ -98,11 +116,46 @@ record SessionRecord(
                 new HashMap<>(saved != null && saved.stationId() == stationId ? saved.through() : Map.of());
         through.put(partition, sequence);
         return new SessionRecord(
-                version, id, clientId, user, presence, will, subscriptions, stations, new Saved(stationId, through));
+                version,
+                id,
+                clientId,
+                user,
+                presence,
+                will,
+                subscriptions,
+                stations,
+                new Saved(stationId, through),
+                sent);
     }
 
     SessionRecord withSubscriptions(Collection<MqttSubscription> current, Map<Long, String> withGroups) {
         return new SessionRecord(
-                version, id, clientId, user, presence, will, List.copyOf(current), Map.copyOf(withGroups), saved);
+                version, id, clientId, user, presence, will, List.copyOf(current), Map.copyOf(withGroups), saved, sent);
+    }
+
+    Sent sentEarlier() {
+        return sent == null ? Sent.NOTHING : sent;
+    }
+
+    /// @param handedOver what the groups have handed to the connection that ends, as in [Sent#through]
+    SessionRecord withSent(Map<Long, Map<Integer, Long>> handedOver) {
+        Map<Long, Map<Integer, Long>> through = new HashMap<>();
+        for (Long stationId : stations.keySet()) {
+            Map<Integer, Long> sequences = new HashMap<>(sentEarlier().through().getOrDefault(stationId, Map.of()));
+            sequences.putAll(handedOver.getOrDefault(stationId, Map.of()));
+            if (!sequences.isEmpty()) {
+                through.put(stationId, sequences);
+            }
+        }
+        return with(new Sent(through, sentEarlier().beforeMillis()));
+    }
+
+    /// Its connection has ended by this time, and it is unknown what it has sent.
+    SessionRecord withSentBefore(long millis) {
+        return with(new Sent(sentEarlier().through(), millis));
+    }
+
+    private SessionRecord with(Sent next) {
+        return new SessionRecord(version, id, clientId, user, presence, will, subscriptions, stations, saved, next);
     }
 }

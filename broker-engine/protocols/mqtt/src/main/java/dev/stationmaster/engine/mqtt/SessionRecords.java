@@ -183,13 +183,18 @@ final class SessionRecords {
 
     /// Records the end of a connection, unless its session has moved on. It keeps trying, because no sweep touches a
     /// session whose node is alive.
-    CompletableFuture<Void> release(String name, String connectionId, long expirySeconds, boolean keepsWill) {
+    CompletableFuture<Void> release(
+            String name,
+            String connectionId,
+            long expirySeconds,
+            boolean keepsWill,
+            Map<Long, Map<Integer, Long>> handedOver) {
         return BlockingCalls.run(() -> {
             while (!stations.scheduler().isShutdown()) {
                 try {
                     Revised found = find(name);
                     if (found != null && found.record().presence().isHeldBy(connectionId)) {
-                        SessionRecord record = found.record();
+                        SessionRecord record = found.record().withSent(handedOver);
                         Presence gone = record.presence().next(State.DISCONNECTED, process, expirySeconds);
                         advance(name, record.with(gone, keepsWill ? record.will() : null), found.revision());
                     }
@@ -228,6 +233,7 @@ final class SessionRecords {
         Presence presence = record.presence();
         return presence.state() == State.CONNECTED
                 ? record.with(presence.next(State.DISCONNECTED, process, presence.expirySeconds()), record.will())
+                        .withSentBefore(System.currentTimeMillis())
                 : record;
     }
 
