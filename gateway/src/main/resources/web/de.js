@@ -223,6 +223,11 @@ export const de = {
     const number = count(found.count);
     const since = found.millis === null ? '' : span(now - found.millis);
     const by = found.member;
+    switch (found.keyBlock?.cause) {
+      case 'hot-key': return `${count(found.keyBlock.backlog)} warten hinter einem Schlüssel`;
+      case 'dead-letter': return 'Schlüssel wartet auf einen Dead Letter';
+      case 'look-ahead-full': return `Vorschau von Partition ${found.keyBlock.partition} ist voll`;
+    }
     switch (found.kind) {
       case 'PAUSED': return since === '' || found.millis - now > FOREVER_MILLIS ? 'pausiert' : `pausiert bis ${minute(found.millis)}`;
       case 'NO_MEMBER': return since === '' ? 'keine Mitglieder' : `keine Mitglieder seit ${since}`;

@@ -209,6 +209,11 @@ export const en = {
     const number = count(found.count);
     const since = found.millis === null ? '' : span(now - found.millis);
     const by = found.member;
+    switch (found.keyBlock?.cause) {
+      case 'hot-key': return `hot key (backlog ${count(found.keyBlock.backlog)})`;
+      case 'dead-letter': return 'key waits for a dead letter';
+      case 'look-ahead-full': return `look-ahead of partition ${found.keyBlock.partition} is full`;
+    }
     switch (found.kind) {
       case 'PAUSED': return since === '' || found.millis - now > FOREVER_MILLIS ? 'paused' : `paused until ${minute(found.millis)}`;
       case 'NO_MEMBER': return since === '' ? 'no members' : `no members for ${since}`;

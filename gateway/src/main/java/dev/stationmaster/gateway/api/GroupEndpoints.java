@@ -34,6 +34,9 @@ public final class GroupEndpoints {
     public static final Parameter.Whole UNTIL = Parameter.whole("until", 0, Long.MAX_VALUE)
             .or(0)
             .means("Leave out deliveries after this time, in milliseconds since 1970; 0 for no limit");
+    public static final Parameter.Text KEY = Parameter.text("key")
+            .means(
+                    "Read this key of each delivered message: key, subject, headers.NAME or a JSON field; by default the one that the group is ordered by");
     public static final Parameter.Whole ID = Parameter.whole("id", 0, Long.MAX_VALUE);
 
     public static final ApiEndpoint<Void, GroupsView> LIST = ApiEndpoint.get("/api/console/groups", AUTHENTICATED)
@@ -63,10 +66,10 @@ public final class GroupEndpoints {
                     new Write(path("station")),
                     AuditEvent.ofStation(
                             "group-edit", "Updated consumer group {group} on station {station}", "station"))
-            .summary("Pause or resume a consumer group, or enable strict ordering")
+            .summary("Pause or resume a consumer group, or change its order and retry settings")
             .accepts(GroupChange.class)
             .returns(DoneView.class)
-            .errors(400, 404, 406);
+            .errors(400, 404, 406, 504);
 
     public static final ApiEndpoint<Void, DoneView> DELETE = ApiEndpoint.delete(
                     "/api/console/groups/{station}/{group}",
@@ -86,7 +89,7 @@ public final class GroupEndpoints {
     public static final ApiEndpoint<Void, OrderView> GET_ORDER = ApiEndpoint.get(
                     "/api/console/groups/{station}/{group}/order", new Read(path("station")))
             .summary("Get the recorded deliveries of a consumer group and an analysis of their order")
-            .parameters(MARKS, UNTIL)
+            .parameters(MARKS, UNTIL, KEY)
             .returns(OrderView.class)
             .errors(400, 404);
 

@@ -4,6 +4,7 @@ import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.GroupsView;
+import dev.stationmaster.gateway.contract.KeyBlock;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.UnreadExpiry;
 import dev.stationmaster.gateway.contract.UnreadRemovals;
@@ -62,6 +63,11 @@ public final class GroupCheck implements AttentionCheck {
             return Optional.empty();
         }
         String lag = ItemText.count(row.lag(), "message");
+        KeyBlock block = diagnosis.keyBlock();
+        if (block != null && !block.cause().equals(KeyBlock.HOT_KEY)) {
+            String problem = "has a blocked key and a lag of " + lag;
+            return item(row, station, AttentionView.STUCK_GROUP, AttentionView.WARNING, problem, row.lag());
+        }
         return switch (diagnosis.kind()) {
             case PAUSED, NO_MEMBER, NO_PULL, ALL_IN_HAND ->
                 item(

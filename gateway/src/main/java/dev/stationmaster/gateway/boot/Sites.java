@@ -339,7 +339,7 @@ final class Sites {
                 groups,
                 new GroupQuery(watch, groups, brokers.internal(), metadata),
                 admin,
-                new OrderQuery(watch, watching.recordings(), brokers.internal(), metadata),
+                new OrderQuery(watch, watching.recordings(), brokers.internal(), metadata, messages.keys()),
                 new JourneyQuery(messages, watch, watching.recordings(), metadata),
                 watching.recordings(),
                 undos);

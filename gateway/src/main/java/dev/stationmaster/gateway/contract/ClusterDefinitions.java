@@ -21,7 +21,8 @@ public record ClusterDefinitions(
         @Nullable List<StreamDefinition> objectStores,
         @Nullable List<ExchangeDefinition> exchanges,
         @Nullable List<QueueDefinition> queues,
-        @Nullable List<BindingDefinition> bindings) {
+        @Nullable List<BindingDefinition> bindings,
+        @Nullable List<GroupDefinition> groups) {
     /// Of definitions that have only stations, schemas and users.
     public static final int FORMAT_VERSION = 1;
 
@@ -30,7 +31,36 @@ public record ClusterDefinitions(
 
     /// Of definitions with virtual hosts, exchange arguments, auto-delete queues or passwords, which a reader of
     /// version 2 would ignore.
-    public static final int FORMAT_VERSION_MAX = 3;
+    private static final int FORMAT_VERSION_VHOSTS = 3;
+
+    /// Of definitions with consumer groups.
+    public static final int FORMAT_VERSION_MAX = 4;
+
+    /// Without consumer groups. New code uses [#builder].
+    public ClusterDefinitions(
+            @Nullable Integer formatVersion,
+            @Nullable List<StationDefinition> stations,
+            @Nullable List<SchemaDefinition> schemas,
+            @Nullable List<UserDefinition> users,
+            @Nullable List<StreamDefinition> streams,
+            @Nullable List<StreamDefinition> buckets,
+            @Nullable List<StreamDefinition> objectStores,
+            @Nullable List<ExchangeDefinition> exchanges,
+            @Nullable List<QueueDefinition> queues,
+            @Nullable List<BindingDefinition> bindings) {
+        this(
+                formatVersion,
+                stations,
+                schemas,
+                users,
+                streams,
+                buckets,
+                objectStores,
+                exchanges,
+                queues,
+                bindings,
+                null);
+    }
 
     public ClusterDefinitions(
             @Nullable Integer formatVersion,
@@ -44,9 +74,9 @@ public record ClusterDefinitions(
         return new Builder();
     }
 
-    /// With the format version raised to 3 if the content needs it, so that an earlier gateway refuses it.
+    /// With the format version raised to 3 or 4 if the content needs it, so that an earlier gateway refuses it.
     public ClusterDefinitions withRequiredVersion() {
-        boolean needsNewest = Stream.of(
+        boolean needsVhosts = Stream.of(
                         entries(users).map(UserDefinition::password),
                         entries(exchanges).map(ExchangeDefinition::vhost),
                         entries(exchanges).map(ExchangeDefinition::arguments),
@@ -54,9 +84,11 @@ public record ClusterDefinitions(
                         entries(queues).map(QueueDefinition::autoDelete),
                         entries(bindings).map(BindingDefinition::vhost))
                 .anyMatch(values -> values.anyMatch(Objects::nonNull));
-        return needsNewest && (formatVersion == null || formatVersion < FORMAT_VERSION_MAX)
+        int required =
+                entries(groups).findAny().isPresent() ? FORMAT_VERSION_MAX : needsVhosts ? FORMAT_VERSION_VHOSTS : 0;
+        return required > 0 && (formatVersion == null || formatVersion < required)
                 ? new ClusterDefinitions(
-                        FORMAT_VERSION_MAX,
+                        required,
                         stations,
                         schemas,
                         users,
@@ -65,7 +97,8 @@ public record ClusterDefinitions(
                         objectStores,
                         exchanges,
                         queues,
-                        bindings)
+                        bindings,
+                        groups)
                 : this;
     }
 
@@ -84,6 +117,7 @@ public record ClusterDefinitions(
         private List<ExchangeDefinition> exchanges = List.of();
         private List<QueueDefinition> queues = List.of();
         private List<BindingDefinition> bindings = List.of();
+        private List<GroupDefinition> groups = List.of();
 
         private Builder() {}
 
@@ -132,24 +166,42 @@ public record ClusterDefinitions(
             return this;
         }
 
+        public Builder groups(List<GroupDefinition> value) {
+            groups = List.copyOf(value);
+            return this;
+        }
+
         public ClusterDefinitions build() {
-            ClusterDefinitions definitions = Stream.of(streams, buckets, objectStores, exchanges, queues, bindings)
-                            .allMatch(List::isEmpty)
-                    ? new ClusterDefinitions(FORMAT_VERSION, stations, schemas, users)
-                    : new ClusterDefinitions(
-                            FORMAT_VERSION_KINDS,
-                            stations,
-                            schemas,
-                            users,
-                            streams,
-                            buckets,
-                            objectStores,
-                            exchanges,
-                            queues,
-                            bindings);
+            ClusterDefinitions definitions =
+                    Stream.of(streams, buckets, objectStores, exchanges, queues, bindings, groups)
+                                    .allMatch(List::isEmpty)
+                            ? new ClusterDefinitions(FORMAT_VERSION, stations, schemas, users)
+                            : new ClusterDefinitions(
+                                    FORMAT_VERSION_KINDS,
+                                    stations,
+                                    schemas,
+                                    users,
+                                    streams,
+                                    buckets,
+                                    objectStores,
+                                    exchanges,
+                                    queues,
+                                    bindings,
+                                    groups.isEmpty() ? null : groups);
             return definitions.withRequiredVersion();
         }
     }
+
+    /// The order and retry settings of a consumer group; the fields are those of [GroupChange].
+    ///
+    /// @param station as elsewhere in the API, such as `orders` or `stream:EVENTS`
+    /// @param name `amqp` for the group of an AMQP queue
+    public record GroupDefinition(
+            @Nullable String station,
+            @Nullable String name,
+            @Nullable String orderBy,
+            @Nullable String onDeadLetter,
+            @Nullable String retryBackoff) {}
 
     /// A plain stream, a key-value bucket or an object store.
     ///

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param member the connected member that is slow, is not pulling or holds most unacknowledged messages, if known
 /// @param expiry with any kind; null unless retention is about to remove unread messages
 /// @param removals with any kind; null unless messages are known to have been removed unread
+/// @param keyBlock null unless order by key explains the lag; the kind is then [Kind#BEHIND] or [Kind#FALLING_BEHIND]
 public record Diagnosis(
         Kind kind,
         @Nullable Long count,
@@ -18,7 +19,19 @@ public record Diagnosis(
         @Nullable Integer partition,
         @Nullable String member,
         @Nullable UnreadExpiry expiry,
-        @Nullable UnreadRemovals removals) {
+        @Nullable UnreadRemovals removals,
+        @Nullable KeyBlock keyBlock) {
+    /// Without `keyBlock`. New code starts with [#of].
+    public Diagnosis(
+            Kind kind,
+            @Nullable Long count,
+            @Nullable Long millis,
+            @Nullable Integer partition,
+            @Nullable String member,
+            @Nullable UnreadExpiry expiry,
+            @Nullable UnreadRemovals removals) {
+        this(kind, count, millis, partition, member, expiry, removals, null);
+    }
 
     /// Without `expiry` and `removals`. New code starts with [#of].
     public Diagnosis(
@@ -79,27 +92,32 @@ public record Diagnosis(
     }
 
     public Diagnosis messages(long number) {
-        return new Diagnosis(kind, number, millis, partition, member, expiry, removals);
+        return new Diagnosis(kind, number, millis, partition, member, expiry, removals, keyBlock);
     }
 
     /// @param value as the kind has it; 0 for what is not known
     public Diagnosis time(long value) {
-        return new Diagnosis(kind, count, value == 0 ? null : (Long) value, partition, member, expiry, removals);
+        return new Diagnosis(
+                kind, count, value == 0 ? null : (Long) value, partition, member, expiry, removals, keyBlock);
     }
 
     public Diagnosis at(int number) {
-        return new Diagnosis(kind, count, millis, number, member, expiry, removals);
+        return new Diagnosis(kind, count, millis, number, member, expiry, removals, keyBlock);
     }
 
     public Diagnosis by(String name) {
-        return new Diagnosis(kind, count, millis, partition, name, expiry, removals);
+        return new Diagnosis(kind, count, millis, partition, name, expiry, removals, keyBlock);
     }
 
     public Diagnosis withExpiry(@Nullable UnreadExpiry forecast) {
-        return new Diagnosis(kind, count, millis, partition, member, forecast, removals);
+        return new Diagnosis(kind, count, millis, partition, member, forecast, removals, keyBlock);
     }
 
     public Diagnosis withRemovals(@Nullable UnreadRemovals removed) {
-        return new Diagnosis(kind, count, millis, partition, member, expiry, removed);
+        return new Diagnosis(kind, count, millis, partition, member, expiry, removed, keyBlock);
+    }
+
+    public Diagnosis withKeyBlock(@Nullable KeyBlock block) {
+        return new Diagnosis(kind, count, millis, partition, member, expiry, removals, block);
     }
 }

@@ -8,7 +8,68 @@ import org.jspecify.annotations.Nullable;
 /// @param pausedUntilMillis when a pause ends by itself, since 1970; null for never
 /// @param strict whether a partition's next message comes only once the one before is settled, so that order
 /// holds for redeliveries too
+/// @param orderBy `key`, `subject`, `headers.NAME`, the path of a JSON field, or `off`. Order by key and strict order
+///     each turn the other off
+/// @param onDeadLetter whether a key goes on after a dead letter (`continue`), or `wait`s until it is resent or dropped
+/// @param retryBackoff the delays after failed deliveries, such as `1s,10s,2m`, or `off`
 public record GroupChange(
         @Nullable Boolean paused,
         @Nullable Long pausedUntilMillis,
-        @Nullable Boolean strict) {}
+        @Nullable Boolean strict,
+        @Nullable String orderBy,
+        @Nullable String onDeadLetter,
+        @Nullable String retryBackoff) {
+    /// New code uses [#builder].
+    public GroupChange(@Nullable Boolean paused, @Nullable Long pausedUntilMillis, @Nullable Boolean strict) {
+        this(paused, pausedUntilMillis, strict, null, null, null);
+    }
+
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    public static final class Builder {
+        private @Nullable Boolean paused;
+        private @Nullable Long pausedUntilMillis;
+        private @Nullable Boolean strict;
+        private @Nullable String orderBy;
+        private @Nullable String onDeadLetter;
+        private @Nullable String retryBackoff;
+
+        private Builder() {}
+
+        public Builder paused(@Nullable Boolean value) {
+            paused = value;
+            return this;
+        }
+
+        public Builder pausedUntilMillis(@Nullable Long value) {
+            pausedUntilMillis = value;
+            return this;
+        }
+
+        public Builder strict(@Nullable Boolean value) {
+            strict = value;
+            return this;
+        }
+
+        public Builder orderBy(@Nullable String value) {
+            orderBy = value;
+            return this;
+        }
+
+        public Builder onDeadLetter(@Nullable String value) {
+            onDeadLetter = value;
+            return this;
+        }
+
+        public Builder retryBackoff(@Nullable String value) {
+            retryBackoff = value;
+            return this;
+        }
+
+        public GroupChange build() {
+            return new GroupChange(paused, pausedUntilMillis, strict, orderBy, onDeadLetter, retryBackoff);
+        }
+    }
+}

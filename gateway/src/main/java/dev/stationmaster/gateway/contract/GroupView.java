@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param missing partitions whose leader did not answer
 /// @param damage only of partitions where damaged messages hold the group up or were skipped
 /// @param ledger null if it is unknown: before an upgrade has completed, and for a consumer that is not replicated
+/// @param blockedKeys null unless the group is ordered by key
 public record GroupView(
         GroupsView.Row summary,
         Settings settings,
@@ -19,7 +20,21 @@ public record GroupView(
         long ageMillis,
         List<Integer> missing,
         List<Damage> damage,
-        @Nullable GroupLedger ledger) {
+        @Nullable GroupLedger ledger,
+        @Nullable BlockedKeys blockedKeys) {
+    /// A view without blocked keys. New code uses [#builder].
+    public GroupView(
+            GroupsView.Row summary,
+            Settings settings,
+            List<Partition> partitions,
+            List<Member> members,
+            List<InHand> inHand,
+            long ageMillis,
+            List<Integer> missing,
+            List<Damage> damage,
+            @Nullable GroupLedger ledger) {
+        this(summary, settings, partitions, members, inHand, ageMillis, missing, damage, ledger, null);
+    }
 
     /// A view without a ledger. New code uses [#builder].
     public GroupView(
@@ -50,6 +65,18 @@ public record GroupView(
         return new Builder(summary, settings);
     }
 
+    public Builder toBuilder() {
+        return builder(summary, settings)
+                .partitions(partitions)
+                .members(members)
+                .inHand(inHand)
+                .ageMillis(ageMillis)
+                .missing(missing)
+                .damage(damage)
+                .ledger(ledger)
+                .blockedKeys(blockedKeys);
+    }
+
     /// Lists are empty, and the ledger is unknown, unless they are set.
     public static final class Builder {
         private final GroupsView.Row summary;
@@ -61,6 +88,7 @@ public record GroupView(
         private List<Integer> missing = List.of();
         private List<Damage> damage = List.of();
         private @Nullable GroupLedger ledger;
+        private @Nullable BlockedKeys blockedKeys;
 
         private Builder(GroupsView.Row summary, Settings settings) {
             this.summary = summary;
@@ -102,8 +130,14 @@ public record GroupView(
             return this;
         }
 
+        public Builder blockedKeys(@Nullable BlockedKeys value) {
+            blockedKeys = value;
+            return this;
+        }
+
         public GroupView build() {
-            return new GroupView(summary, settings, partitions, members, inHand, ageMillis, missing, damage, ledger);
+            return new GroupView(
+                    summary, settings, partitions, members, inHand, ageMillis, missing, damage, ledger, blockedKeys);
         }
     }
 

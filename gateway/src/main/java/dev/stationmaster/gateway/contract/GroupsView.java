@@ -21,6 +21,7 @@ public record GroupsView(
     /// @param deadLetters null while the database is away
     /// @param recent the highest lag in each step of the last quarter of an hour, old to new; null is a gap
     /// @param partial true if a partition did not respond, so that counts and rates are lower bounds
+    /// @param delivery null from a gateway of an earlier release
     public record Row(
             String station,
             String group,
@@ -37,7 +38,45 @@ public record GroupsView(
             Diagnosis diagnosis,
             List<@Nullable Double> recent,
             @Nullable CatchUp catchUp,
-            @Nullable Boolean partial) {
+            @Nullable Boolean partial,
+            @Nullable DeliverySettings delivery) {
+        /// Without `delivery`, which [#toBuilder] sets.
+        public Row(
+                String station,
+                String group,
+                int members,
+                long lag,
+                long undelivered,
+                long ackPending,
+                @Nullable Long oldestMillis,
+                @Nullable Double trendPerSecond,
+                @Nullable Long caughtUpInMillis,
+                @Nullable Double outPerSecond,
+                @Nullable Double settledPerSecond,
+                @Nullable Long deadLetters,
+                Diagnosis diagnosis,
+                List<@Nullable Double> recent,
+                @Nullable CatchUp catchUp,
+                @Nullable Boolean partial) {
+            this(
+                    station,
+                    group,
+                    members,
+                    lag,
+                    undelivered,
+                    ackPending,
+                    oldestMillis,
+                    trendPerSecond,
+                    caughtUpInMillis,
+                    outPerSecond,
+                    settledPerSecond,
+                    deadLetters,
+                    diagnosis,
+                    recent,
+                    catchUp,
+                    partial,
+                    null);
+        }
 
         /// Without `catchUp` and `partial`, as from a gateway of an earlier release.
         public Row(
@@ -81,23 +120,55 @@ public record GroupsView(
 
         /// A copy with another diagnosis.
         public Row with(Diagnosis other) {
-            return new Row(
-                    station,
-                    group,
-                    members,
-                    lag,
-                    undelivered,
-                    ackPending,
-                    oldestMillis,
-                    trendPerSecond,
-                    caughtUpInMillis,
-                    outPerSecond,
-                    settledPerSecond,
-                    deadLetters,
-                    other,
-                    recent,
-                    catchUp,
-                    partial);
+            return toBuilder().diagnosis(other).build();
+        }
+
+        public Builder toBuilder() {
+            return new Builder(this);
+        }
+
+        /// Changes fields of a row.
+        public static final class Builder {
+            private final Row base;
+            private Diagnosis diagnosis;
+            private @Nullable DeliverySettings delivery;
+
+            private Builder(Row base) {
+                this.base = base;
+                this.diagnosis = base.diagnosis;
+                this.delivery = base.delivery;
+            }
+
+            public Builder diagnosis(Diagnosis value) {
+                diagnosis = value;
+                return this;
+            }
+
+            public Builder delivery(@Nullable DeliverySettings value) {
+                delivery = value;
+                return this;
+            }
+
+            public Row build() {
+                return new Row(
+                        base.station,
+                        base.group,
+                        base.members,
+                        base.lag,
+                        base.undelivered,
+                        base.ackPending,
+                        base.oldestMillis,
+                        base.trendPerSecond,
+                        base.caughtUpInMillis,
+                        base.outPerSecond,
+                        base.settledPerSecond,
+                        base.deadLetters,
+                        diagnosis,
+                        base.recent,
+                        base.catchUp,
+                        base.partial,
+                        delivery);
+            }
         }
     }
 

@@ -271,8 +271,8 @@ public record MessagesView(
         }
     }
 
-    /// @param state `settled`, `inflight` (delivered, or among those delivered and not all settled), `waiting` or
-    ///     `dead`
+    /// @param state `settled`, `inflight` (delivered, or among those delivered and not all settled), `waiting` (also
+    ///     behind its key or a higher priority) or `dead`
     public record Delivery(String group, String state) {}
 
     public MessagesView {

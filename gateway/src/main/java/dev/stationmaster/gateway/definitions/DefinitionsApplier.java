@@ -97,8 +97,19 @@ public final class DefinitionsApplier {
                 case OBJECT_STORE -> streams.plan(kind, definitions.objectStores(), plan);
                 case BINDING -> topology.planBindings(definitions.bindings(), plan);
                 case USER -> users.plan(definitions.users(), plan);
+                case CONSUMER ->
+                    new GroupDefinitions(stations, inventory)
+                            .plan(
+                                    definitions.groups(),
+                                    name -> topology.creates(name) || createsStation(plan, name),
+                                    plan);
                 default -> throw new IllegalStateException("No step applies " + kind.plural());
             }
         }
+    }
+
+    private static boolean createsStation(DefinitionsPlan plan, String name) {
+        StoredKind kind = StoredKind.ofName(name);
+        return plan.creates(kind.label(), name.substring(kind.namePrefix().length()));
     }
 }

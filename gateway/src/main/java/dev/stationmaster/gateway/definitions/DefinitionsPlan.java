@@ -40,6 +40,13 @@ final class DefinitionsPlan {
         steps.add(new NamedStep(kind + " " + name, step));
     }
 
+    boolean creates(String kind, String name) {
+        return changes.stream()
+                .anyMatch(change -> change.action().equals("create")
+                        && change.kind().equals(kind)
+                        && change.name().equals(name));
+    }
+
     /// Does nothing without details.
     void update(String kind, String name, List<String> details, Step step) {
         if (!details.isEmpty()) {

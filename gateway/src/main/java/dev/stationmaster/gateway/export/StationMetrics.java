@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.export;
 
 import dev.stationmaster.engine.contract.DeclaredQueue;
+import dev.stationmaster.engine.contract.KeyOrderStatus;
 import dev.stationmaster.gateway.contract.RemovalCause;
 import dev.stationmaster.gateway.watch.GroupFigures;
 import dev.stationmaster.gateway.watch.GroupStats;
@@ -72,6 +73,7 @@ final class StationMetrics {
                 Tags labels = perPartition ? partition : groupLabels;
                 lag(labels, on.consumer());
                 deliveries(labels, partition, on.consumer());
+                on.consumer().keyOrder().ifPresent(status -> blockedKeys(labels, status));
             }
             if (Ledgers.sum(group).filter(ledger -> !ledger.partial()).isPresent()) {
                 removedUnread(groupLabels, group);
@@ -127,6 +129,20 @@ final class StationMetrics {
                 "Age of the oldest unacknowledged message",
                 labels,
                 oldest == null ? 0 : Math.max(0, (reading.picture().sample().atMillis() - oldest) / 1000.0));
+    }
+
+    private void blockedKeys(Tags labels, KeyOrderStatus status) {
+        out.gauge(
+                "memphis_cg_key_blocked_messages",
+                "Messages that wait for an earlier one of their key, within the look-ahead",
+                labels,
+                status.blockedMessages());
+        out.gauge("memphis_cg_dead_letter_keys", "Keys that wait for a dead letter", labels, status.deadLetterKeys());
+        out.maxGauge(
+                "memphis_cg_look_ahead_full",
+                "1 if blocked keys fill the look-ahead, so that all keys wait",
+                labels,
+                status.isLookAheadFull() ? 1 : 0);
     }
 
     private void deliveries(Tags labels, Tags partition, GroupStats.Consumer consumer) {

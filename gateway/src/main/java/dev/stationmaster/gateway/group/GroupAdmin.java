@@ -14,14 +14,13 @@ import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.undo.TakesBack;
 import dev.stationmaster.metadata.Undo;
 import dev.stationmaster.metadata.UndoStore;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.stream.Stream;
 
 /// Puts consumer groups elsewhere, pauses, changes and removes them. Thread-safe.
 ///
@@ -29,7 +28,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class GroupAdmin implements TakesBack {
     private static final String RESET = "group-reset";
     private static final int GROUPS_MAX = 100;
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /// A pause without an end.
     private static final long FOREVER_MILLIS = 4_000_000_000_000L;
@@ -106,12 +104,7 @@ public final class GroupAdmin implements TakesBack {
     }
 
     private GroupCalls calls(String station, String group) {
-        StationsReply.Station found = stations.get(station);
-        // The name becomes a token of a subject, and no consumer can have these characters.
-        if (group.isEmpty() || group.chars().anyMatch(c -> c <= ' ' || c == '*' || c == '>')) {
-            throw GroupCalls.unknownGroup(found.name(), group);
-        }
-        return new GroupCalls(link, found, group);
+        return GroupCalls.of(link, stations.get(station), group);
     }
 
     private static List<GroupReset.Partition> move(
@@ -198,6 +191,11 @@ public final class GroupAdmin implements TakesBack {
     /// @throws Refusal `UNKNOWN`
     public void change(String station, String name, GroupChange change) throws InterruptedException {
         GroupCalls group = calls(station, name);
+        // First, so that an invalid setting changes nothing, and a group does not resume with its old order.
+        if (Stream.of(change.strict(), change.orderBy(), change.onDeadLetter(), change.retryBackoff())
+                .anyMatch(Objects::nonNull)) {
+            new GroupPolicies(link).change(group.station(), name, change);
+        }
         Long until = change.pausedUntilMillis();
         if (change.paused() != null) {
             long paused = !change.paused() ? 0 : until == null ? FOREVER_MILLIS : Math.min(until, FOREVER_MILLIS);
@@ -208,22 +206,6 @@ public final class GroupAdmin implements TakesBack {
                     ConsumerPause.Reply.class,
                     ConsumerPause.Reply::result);
         }
-        if (change.strict() != null) {
-            for (StationsReply.Partition partition : group.station().partitionList()) {
-                setOrder(group, partition, change.strict());
-            }
-        }
-    }
-
-    /// With one message out at a time, the next one of a partition waits until it is settled.
-    private void setOrder(GroupCalls group, StationsReply.Partition partition, boolean isStrict) {
-        JsonNode info = call(group, "CONSUMER.INFO." + partition.stream() + "." + group.consumer(), Map.of());
-        ObjectNode config = (ObjectNode) info.path("config");
-        config.put("max_ack_pending", isStrict ? 1 : -1);
-        call(
-                group,
-                "CONSUMER.DURABLE.CREATE." + partition.stream() + "." + group.consumer(),
-                Map.of("stream_name", partition.stream(), "config", config, "action", "update"));
     }
 
     /// What [#remove] would cost.
@@ -243,7 +225,7 @@ public final class GroupAdmin implements TakesBack {
         boolean removed = false;
         for (StationsReply.Partition partition : group.station().partitionList()) {
             try {
-                call(group, "CONSUMER.DELETE." + partition.stream() + "." + group.consumer(), Map.of());
+                group.call("CONSUMER.DELETE", partition, Map.of());
                 removed = true;
             } catch (Refusal e) {
                 // A NATS client's consumer, or a group whose removal was interrupted, exists on some partitions only.
@@ -255,20 +237,5 @@ public final class GroupAdmin implements TakesBack {
         if (!removed) {
             throw GroupCalls.unknownGroup(group.station().name(), name);
         }
-    }
-
-    private JsonNode call(GroupCalls group, String call, Map<String, ?> body) {
-        byte[] payload = body.isEmpty() ? new byte[0] : Json.bytes(body);
-        JsonNode reply = Json.mapper().readTree(link.request("$JS.API." + call, payload, TIMEOUT));
-        JsonNode error = reply.path("error");
-        if (error.isObject()) {
-            throw error.path("code").asInt(0) == 404
-                    ? GroupCalls.unknownGroup(group.station().name(), group.group())
-                    : new Refusal(
-                            Refusal.Kind.REFUSED,
-                            "SM-GROUP-REFUSED",
-                            error.path("description").asString("The broker rejected the request"));
-        }
-        return reply;
     }
 }

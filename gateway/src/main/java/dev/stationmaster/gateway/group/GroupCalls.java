@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /// One consumer group at the leaders of its partitions: the same request to each, at the same time. Thread-safe.
 ///
@@ -25,6 +26,33 @@ record GroupCalls(BrokerLink link, StationsReply.Station station, String group, 
 
     GroupCalls(BrokerLink link, StationsReply.Station station, String group) {
         this(link, station, group, TIMEOUT);
+    }
+
+    /// @throws Refusal `UNKNOWN` if no consumer can have the name, which becomes a token of a subject
+    static GroupCalls of(BrokerLink link, StationsReply.Station station, String group) {
+        if (group.isEmpty() || group.chars().anyMatch(c -> c <= ' ' || c == '*' || c == '>')) {
+            throw unknownGroup(station.name(), group);
+        }
+        return new GroupCalls(link, station, group);
+    }
+
+    /// A call of JetStream for the consumer of one partition.
+    ///
+    /// @throws Refusal `UNKNOWN` or `REFUSED`
+    JsonNode call(String call, StationsReply.Partition partition, Map<String, ?> body) {
+        byte[] payload = body.isEmpty() ? new byte[0] : Json.bytes(body);
+        String subject = "$JS.API." + call + "." + partition.stream() + "." + consumer();
+        JsonNode reply = Json.mapper().readTree(link.request(subject, payload, timeout));
+        JsonNode error = reply.path("error");
+        if (error.isObject()) {
+            throw error.path("code").asInt(0) == 404
+                    ? unknownGroup(station.name(), group)
+                    : new Refusal(
+                            Refusal.Kind.REFUSED,
+                            "SM-GROUP-REFUSED",
+                            error.path("description").asString("The broker rejected the request"));
+        }
+        return reply;
     }
 
     /// What the consumer of each partition is called.

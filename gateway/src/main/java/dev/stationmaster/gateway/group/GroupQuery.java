@@ -1,9 +1,12 @@
 package dev.stationmaster.gateway.group;
 
 import dev.stationmaster.engine.contract.ConsumerDetails;
+import dev.stationmaster.engine.contract.KeyOrderStatus;
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.message.OrderKey;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.contract.BlockedKeys;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
@@ -20,8 +23,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// `GET /api/console/groups/{station}/{group}`. Thread-safe.
 public final class GroupQuery {
@@ -70,6 +75,10 @@ public final class GroupQuery {
                 .missing(members.missing())
                 .damage(members.damage())
                 .ledger(Ledgers.sum(found).orElse(null))
+                .blockedKeys(found.policy()
+                        .orderBy()
+                        .map(key -> blockedKeys(key, members.keys()))
+                        .orElse(null))
                 .build();
     }
 
@@ -117,7 +126,8 @@ public final class GroupQuery {
             List<GroupView.Member> all,
             List<GroupView.InHand> inHand,
             List<Integer> missing,
-            List<GroupView.Damage> damage) {}
+            List<GroupView.Damage> damage,
+            Map<Integer, KeyOrderStatus> keys) {}
 
     private Members members(StationFigures station, GroupFigures group, long nowMillis) throws InterruptedException {
         GroupCalls calls = new GroupCalls(link, station.facts(), group.name(), LOOK_TIMEOUT);
@@ -135,7 +145,11 @@ public final class GroupQuery {
         Readers readers = new Readers(rows(station.name(), group.name()));
         List<GroupView.InHand> inHand = new ArrayList<>();
         List<GroupView.Damage> damage = new ArrayList<>();
+        Map<Integer, KeyOrderStatus> keys = new TreeMap<>();
         replies.forEach((partition, details) -> {
+            if (details.keyOrder() != null) {
+                keys.put(partition, details.keyOrder());
+            }
             if (details.skippedCount() > 0 || details.awaitingRepair() > 0) {
                 damage.add(new GroupView.Damage(
                         partition, details.skippedCount(), details.skipped(), details.awaitingRepair()));
@@ -159,7 +173,39 @@ public final class GroupQuery {
                         .limit(IN_HAND_MAX)
                         .toList(),
                 missing,
-                damage);
+                damage,
+                keys);
+    }
+
+    private static BlockedKeys blockedKeys(OrderKey orderBy, Map<Integer, KeyOrderStatus> partitions) {
+        List<BlockedKeys.Key> blocked = new ArrayList<>();
+        partitions.forEach((partition, status) -> status.blocked()
+                .forEach(key -> blocked.add(new BlockedKeys.Key(
+                        partition,
+                        key.key(),
+                        key.backlog(),
+                        key.sequence(),
+                        key.state().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                        key.deliveries(),
+                        key.sinceMillis()))));
+        return new BlockedKeys(
+                orderBy.toString(),
+                partitions.values().stream().mapToLong(KeyOrderStatus::keys).sum(),
+                partitions.values().stream()
+                        .mapToLong(KeyOrderStatus::blockedMessages)
+                        .sum(),
+                partitions.values().stream()
+                        .mapToLong(KeyOrderStatus::deadLetterKeys)
+                        .sum(),
+                partitions.entrySet().stream()
+                        .filter(entry -> entry.getValue().isLookAheadFull())
+                        .map(Map.Entry::getKey)
+                        .toList(),
+                blocked.stream()
+                        .sorted(Comparator.comparingLong(BlockedKeys.Key::backlog)
+                                .reversed())
+                        .limit(BlockedKeys.BLOCKED_MAX)
+                        .toList());
     }
 
     private List<ConsumerMember> rows(String station, String group) {

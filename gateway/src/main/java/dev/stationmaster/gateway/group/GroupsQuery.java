@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.group;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.contract.DeliverySettings;
 import dev.stationmaster.gateway.contract.Diagnosis.Kind;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.Rights;
@@ -116,22 +117,26 @@ public final class GroupsQuery {
         GroupStatus status = watch.trends()
                 .status(key.station, group, members, picture.sample().atMillis());
         return new GroupsView.Row(
-                key.station,
-                key.group,
-                members.count(group),
-                group.lag(),
-                group.undelivered(),
-                group.ackPending(),
-                group.oldestUnsettledMillis(),
-                status.trendPerSecond(),
-                status.caughtUpInMillis(),
-                group.outPerSecond(),
-                group.settledPerSecond(),
-                known.deadLetters(key),
-                status.diagnosis(),
-                recent(picture).getOrDefault(key, List.of()),
-                status.catchUp(),
-                group.isPartial());
+                        key.station,
+                        key.group,
+                        members.count(group),
+                        group.lag(),
+                        group.undelivered(),
+                        group.ackPending(),
+                        group.oldestUnsettledMillis(),
+                        status.trendPerSecond(),
+                        status.caughtUpInMillis(),
+                        group.outPerSecond(),
+                        group.settledPerSecond(),
+                        known.deadLetters(key),
+                        status.diagnosis(),
+                        recent(picture).getOrDefault(key, List.of()),
+                        status.catchUp(),
+                        group.isPartial())
+                .toBuilder()
+                        .delivery(DeliverySettings.of(
+                                group.policy(), station.facts().dlsPoison(), group.differingPartitions()))
+                        .build();
     }
 
     private Rows rows() {

@@ -66,7 +66,7 @@ public final class JourneyQuery {
                         place.map(StationFigures.OnPartition::leader).orElse(0),
                         recording.map(record -> record.sinceMillis(partition)).orElse(null),
                         message.delivery().stream()
-                                .map(delivery -> line(station.name(), sequence, delivery, events, letter))
+                                .map(delivery -> line(station, sequence, delivery, events, letter))
                                 .toList(),
                         isDeleted)
                 .toBuilder().removedBy(removedBy).build();
@@ -112,13 +112,17 @@ public final class JourneyQuery {
     }
 
     private JourneyView.Line line(
-            String station,
+            StationFigures station,
             long sequence,
             MessagesView.Delivery delivery,
             List<Recording.Noted> events,
             @Nullable DeadLetter letter) {
         String group = delivery.group();
-        MemberNames members = MemberNames.of(metadata, station, group);
+        MemberNames members = MemberNames.of(metadata, station.name(), group);
+        // Only messages of other keys can overtake it then.
+        boolean isOrderedByKey = station.groups().stream()
+                .anyMatch(one ->
+                        one.name().equals(group) && one.policy().orderBy().isPresent());
         List<Recording.Noted> ofGroup =
                 events.stream().filter(event -> event.group().equals(group)).toList();
         List<Recording.Noted> ofMessage =
@@ -129,6 +133,6 @@ public final class JourneyQuery {
                 members.connected(),
                 isDead ? "dead" : delivery.state(),
                 JourneySteps.of(group, ofMessage, isDead ? letter : null, members),
-                JourneySteps.overtakenBy(ofGroup, sequence));
+                isOrderedByKey ? 0 : JourneySteps.overtakenBy(ofGroup, sequence));
     }
 }

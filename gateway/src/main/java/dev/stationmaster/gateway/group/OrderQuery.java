@@ -5,15 +5,21 @@ import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.DeliveryEvents;
 import dev.stationmaster.engine.contract.DeliveryEvents.Kind;
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.message.OrderKey;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.OrderJudge;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.Guarantee;
+import dev.stationmaster.gateway.contract.KeyGuarantee;
+import dev.stationmaster.gateway.contract.MessagePlace;
+import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.OrderView.Mark;
 import dev.stationmaster.gateway.contract.OrderView.Outcome;
+import dev.stationmaster.gateway.message.DeliveredKeys;
 import dev.stationmaster.gateway.watch.GroupFigures;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.StationFigures;
@@ -26,11 +32,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// `GET /api/console/groups/{station}/{group}/order`. Thread-safe.
 public final class OrderQuery {
     /// A member counts for the guarantee if it got a message this long before the group's last delivery, or later.
     private static final long RECENT_MILLIS = 60_000;
+
+    /// The events of a partition that are checked by key; their messages have to be read.
+    private static final int KEY_EVENTS_MAX = 2_000;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -38,18 +49,38 @@ public final class OrderQuery {
     private final Recordings recordings;
     private final BrokerLink link;
     private final MetadataStores metadata;
+    private final @Nullable DeliveredKeys keys;
 
+    /// @deprecated reads no keys; use the constructor with `keys`
+    @Deprecated
     public OrderQuery(Watch watch, Recordings recordings, BrokerLink link, MetadataStores metadata) {
+        this(watch, recordings, link, metadata, null);
+    }
+
+    public OrderQuery(
+            Watch watch,
+            Recordings recordings,
+            BrokerLink link,
+            MetadataStores metadata,
+            @Nullable DeliveredKeys keys) {
+        this.keys = keys;
         this.watch = watch;
         this.recordings = recordings;
         this.link = link;
         this.metadata = metadata;
     }
 
+    /// With the keys that the group is ordered by, if any.
+    public OrderView view(String station, String name, int marksMax, long untilMillis) {
+        return view(station, name, marksMax, untilMillis, "");
+    }
+
     /// @param marksMax for each partition; fewer if all together would exceed [OrderView#MARKS_MAX]
     /// @param untilMillis of the newest mark, 0 for no limit; it does not limit the findings or the guarantee
-    /// @throws Refusal `UNKNOWN`
-    public OrderView view(String station, String name, int marksMax, long untilMillis) {
+    /// @param key to read for each mark; `""` for the one that the group is ordered by, if any
+    /// @throws Refusal `UNKNOWN`, or `INVALID` for the key
+    public OrderView view(String station, String name, int marksMax, long untilMillis, String key) {
+        Optional<OrderKey> requested = parseKey(key);
         Picture picture = watch.lookFor(
                 station, seen -> GroupQuery.find(seen, station, name).isPresent());
         StationFigures figures = picture.station(station).orElseThrow(() -> Refusal.unknownStation(station));
@@ -57,21 +88,61 @@ public final class OrderQuery {
                 .orElseThrow(() -> GroupCalls.unknownGroup(figures.name(), name));
         Optional<Recording> recording = recordings.look(figures.facts());
         MemberNames members = MemberNames.of(metadata, figures.name(), group.name());
-        // A group with filters skips messages on purpose.
-        OrderJudge judge = new OrderJudge(
-                (partition, first, last) -> group.filterCount() > 0 || !isThere(figures, partition, first, last));
-        List<OrderView.Lane> lanes = new ArrayList<>();
-        List<Recording.Noted> evidence = new ArrayList<>();
-        int limit = Math.min(
-                marksMax, OrderView.MARKS_MAX / Math.max(1, group.partitions().size()));
+        Map<Integer, List<Recording.Noted>> events = new TreeMap<>();
         for (GroupFigures.OnPartition on : group.partitions()) {
-            List<Recording.Noted> events =
+            events.put(
+                    on.partition(),
                     recording.map(record -> record.events(on.partition())).orElse(List.of()).stream()
                             .filter(event -> event.group().equals(group.name())
                                     || event.group().isEmpty())
-                            .toList();
-            evidence.addAll(sinceReconfigured(events));
-            List<Mark> marks = marks(events, members).stream()
+                            .toList());
+        }
+        Optional<OrderKey> orderBy = group.policy().orderBy();
+        int readers = Math.max(recentMembers(evidence(events, Integer.MAX_VALUE), members), members.connected());
+        Analysis analysis = orderBy.isPresent()
+                ? analyzeKeys(figures, orderBy.get(), events, members)
+                : analyzePartitions(figures, group, events, members, readers);
+        OrderView view = new OrderView(
+                        recordings.mode(figures.facts()),
+                        recording.map(Recording::sinceMillis).orElse(null),
+                        analysis.guarantee(),
+                        analysis.deliveries(),
+                        readers,
+                        group.maxAckPending(),
+                        analysis.counts(),
+                        analysis.findings(),
+                        lanes(group, events, members, marksMax, untilMillis),
+                        recording.map(Recording::holes).orElse(List.of()),
+                        figures.groups().stream()
+                                .map(GroupFigures::name)
+                                .filter(other -> !other.equals(group.name()))
+                                .toList())
+                .toBuilder().keyGuarantee(analysis.keyGuarantee()).build();
+        return requested
+                .or(() -> orderBy)
+                .map(source -> withKeys(view, figures, source))
+                .orElse(view);
+    }
+
+    private static Optional<OrderKey> parseKey(String text) {
+        try {
+            return text.isEmpty() ? Optional.empty() : Optional.of(OrderKey.parse(text));
+        } catch (InvalidInputException e) {
+            throw Refusal.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static List<OrderView.Lane> lanes(
+            GroupFigures group,
+            Map<Integer, List<Recording.Noted>> events,
+            MemberNames members,
+            int marksMax,
+            long untilMillis) {
+        int limit = Math.min(
+                marksMax, OrderView.MARKS_MAX / Math.max(1, group.partitions().size()));
+        List<OrderView.Lane> lanes = new ArrayList<>();
+        for (GroupFigures.OnPartition on : group.partitions()) {
+            List<Mark> marks = marks(events.getOrDefault(on.partition(), List.of()), members).stream()
                     .filter(mark -> untilMillis == 0 || mark.atMillis() <= untilMillis)
                     .toList();
             int earlier = Math.max(0, marks.size() - limit);
@@ -81,30 +152,124 @@ public final class OrderQuery {
                     on.consumer().undelivered(),
                     earlier));
         }
-        List<Recording.Noted> merged = evidence.stream()
-                .sorted(Comparator.comparingLong(Recording.Noted::atNanos))
-                .toList();
-        merged.forEach(event -> tell(judge, event, members));
-        int readers = Math.max(recentMembers(merged, members), members.connected());
-        return new OrderView(
-                recordings.mode(figures.facts()),
-                recording.map(Recording::sinceMillis).orElse(null),
+        return lanes;
+    }
+
+    private record Analysis(
+            Guarantee guarantee,
+            long deliveries,
+            Map<OrderFinding.Kind, Long> counts,
+            List<OrderFinding> findings,
+            @Nullable KeyGuarantee keyGuarantee) {}
+
+    private Analysis analyzePartitions(
+            StationFigures station,
+            GroupFigures group,
+            Map<Integer, List<Recording.Noted>> events,
+            MemberNames members,
+            int readers) {
+        // A group with filters skips messages on purpose. So does one that delivers what it has passed over.
+        Map<Integer, Long> passedOver = new HashMap<>();
+        for (GroupFigures.OnPartition on : group.partitions()) {
+            long seen = watch.trends().passedOverThrough(station.name(), group.name(), on.partition());
+            long earlier = highestBeforeReconfigured(events.getOrDefault(on.partition(), List.of()));
+            passedOver.put(on.partition(), on.consumer().passesOver() ? Long.MAX_VALUE : Math.max(seen, earlier));
+        }
+        OrderJudge judge = new OrderJudge((partition, first, last) -> group.filterCount() > 0
+                || last <= passedOver.getOrDefault(partition, 0L)
+                || !isThere(station, partition, first, last));
+        evidence(events, Integer.MAX_VALUE).forEach(event -> tell(judge, event, members));
+        return new Analysis(
                 Guarantee.of(
                         judge.deliveries(),
                         readers,
                         group.maxAckPending(),
                         judge.counts().keySet()),
                 judge.deliveries(),
-                readers,
-                group.maxAckPending(),
                 judge.counts(),
                 judge.findings(),
-                lanes,
-                recording.map(Recording::holes).orElse(List.of()),
-                figures.groups().stream()
-                        .map(GroupFigures::name)
-                        .filter(other -> !other.equals(group.name()))
+                null);
+    }
+
+    private Analysis analyzeKeys(
+            StationFigures station, OrderKey orderBy, Map<Integer, List<Recording.Noted>> events, MemberNames members) {
+        List<Recording.Noted> evidence =
+                evidence(events, Math.min(KEY_EVENTS_MAX, OrderView.MARKS_MAX / events.size()));
+        Map<MessagePlace, DeliveredKeys.Key> known = readKeys(
+                station,
+                orderBy,
+                evidence.stream()
+                        .filter(event -> event.kind() == Kind.DELIVERED)
+                        .map(OrderQuery::place)
                         .toList());
+        KeyOrderAnalysis analysis = new KeyOrderAnalysis();
+        for (Recording.Noted event : evidence) {
+            DeliveredKeys.Key key = known.get(place(event));
+            analysis.add(event, key == null ? null : key.ordered(), members.of(event.client()));
+        }
+        long sinceMillis = events.values().stream()
+                .flatMap(List::stream)
+                .filter(event -> event.kind() == Kind.MOVED && !event.group().isEmpty())
+                .mapToLong(Recording.Noted::atMillis)
+                .max()
+                .orElse(0);
+        return new Analysis(
+                analysis.isBroken() ? Guarantee.BROKEN : Guarantee.UNKNOWN,
+                analysis.deliveries(),
+                analysis.counts(),
+                analysis.findings(),
+                analysis.guarantee(orderBy, sinceMillis));
+    }
+
+    private static MessagePlace place(Recording.Noted event) {
+        return new MessagePlace(event.partition(), event.sequence());
+    }
+
+    private Map<MessagePlace, DeliveredKeys.Key> readKeys(
+            StationFigures station, OrderKey source, List<MessagePlace> places) {
+        return keys == null ? Map.of() : keys.read(station.facts(), source, places);
+    }
+
+    private OrderView withKeys(OrderView view, StationFigures station, OrderKey source) {
+        Map<MessagePlace, DeliveredKeys.Key> known = readKeys(
+                station,
+                source,
+                view.lanes().stream()
+                        .flatMap(lane ->
+                                lane.marks().stream().map(mark -> new MessagePlace(lane.partition(), mark.sequence())))
+                        .toList());
+        List<OrderView.Lane> lanes = new ArrayList<>();
+        for (OrderView.Lane lane : view.lanes()) {
+            List<Mark> marks = new ArrayList<>();
+            for (Mark mark : lane.marks()) {
+                DeliveredKeys.Key key = known.get(new MessagePlace(lane.partition(), mark.sequence()));
+                marks.add(key == null ? mark : mark.toBuilder().key(key.text()).build());
+            }
+            lanes.add(new OrderView.Lane(lane.partition(), marks, lane.waiting(), lane.earlier()));
+        }
+        return view.toBuilder()
+                .lanes(lanes)
+                .keys(KeyOrderAnalysis.sample(source, known))
+                .build();
+    }
+
+    /// The events under the current settings, oldest first.
+    ///
+    /// @param limit of the newest events of each partition
+    private static List<Recording.Noted> evidence(Map<Integer, List<Recording.Noted>> events, int limit) {
+        return events.values().stream()
+                .map(OrderQuery::sinceReconfigured)
+                .flatMap(current -> current.subList(Math.max(0, current.size() - limit), current.size()).stream())
+                .sorted(Comparator.comparingLong(Recording.Noted::atNanos))
+                .toList();
+    }
+
+    /// Once order by key is turned off, the messages that waited are delivered, with gaps for those that did not.
+    private static long highestBeforeReconfigured(List<Recording.Noted> events) {
+        return events.subList(0, events.size() - sinceReconfigured(events).size()).stream()
+                .mapToLong(Recording.Noted::sequence)
+                .max()
+                .orElse(0);
     }
 
     /// Deliveries under other settings, or to an earlier group of this name, are no evidence for the current guarantee.

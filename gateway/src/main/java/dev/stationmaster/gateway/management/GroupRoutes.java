@@ -61,7 +61,8 @@ public final class GroupRoutes {
                         request.pathValue("station"),
                         request.pathValue("group"),
                         GroupEndpoints.MARKS.countOf(request),
-                        GroupEndpoints.UNTIL.of(request)));
+                        GroupEndpoints.UNTIL.of(request),
+                        GroupEndpoints.KEY.of(request)));
         router.add(
                 GroupEndpoints.GET_JOURNEY,
                 request -> journey.view(

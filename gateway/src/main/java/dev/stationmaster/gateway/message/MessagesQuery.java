@@ -49,6 +49,8 @@ public final class MessagesQuery {
     private final Watch watch;
     private final MetadataStores metadata;
     private final MessageSender sender;
+    private final PassedOverMessages passedOver;
+    private final DeliveredKeys keys;
 
     public MessagesQuery(
             BrokerLink link,
@@ -58,6 +60,8 @@ public final class MessagesQuery {
             Watch watch,
             MetadataStores metadata) {
         this.sender = new MessageSender(link, stations, schemas);
+        this.passedOver = new PassedOverMessages(link);
+        this.keys = new DeliveredKeys(link, stations, schemas);
         this.stations = stations;
         this.browser = browser;
         this.schemas = schemas;
@@ -105,9 +109,11 @@ public final class MessagesQuery {
         FieldReader fields =
                 new FieldReader(schemas, isFollowing && !page.messages().isEmpty() ? stations.get(name) : station);
         return new MessagesView(
-                page.messages().stream()
-                        .map(message -> view(station.name(), message, fields, figures, dead))
-                        .toList(),
+                passedOver.correct(
+                        figures,
+                        page.messages().stream()
+                                .map(message -> view(station.name(), message, fields, figures, dead))
+                                .toList()),
                 isFollowing ? page.position() : page.next().orElse(null),
                 where.isEmpty() ? null : searched(page),
                 page.ends(),
@@ -123,9 +129,11 @@ public final class MessagesQuery {
         FieldReader fields = new FieldReader(schemas, station);
         Optional<StationFigures> figures = watch.look().station(station.name());
         return new MessagesView(
-                selected.stream()
-                        .map(message -> view(station.name(), message, fields, figures, dead))
-                        .toList(),
+                passedOver.correct(
+                        figures,
+                        selected.stream()
+                                .map(message -> view(station.name(), message, fields, figures, dead))
+                                .toList()),
                 page.next().orElse(null),
                 null,
                 page.ends());
@@ -164,12 +172,22 @@ public final class MessagesQuery {
     public MessagesView.Message whole(String name, int partition, long sequence) throws InterruptedException {
         StationsReply.Station station = stations.get(name);
         StoredMessage message = browser.message(station, partition, sequence);
-        return view(
-                station.name(),
-                message,
-                new FieldReader(schemas, station),
-                watch.look().station(station.name()),
-                dead(station.name()));
+        Optional<StationFigures> figures = watch.look().station(station.name());
+        MessagesView.Message view =
+                view(station.name(), message, new FieldReader(schemas, station), figures, dead(station.name()));
+        return passedOver.correct(figures, List.of(view)).getFirst();
+    }
+
+    public DeliveredKeys keys() {
+        return keys;
+    }
+
+    /// Whether undelivered messages of the group may lie below its delivered mark.
+    boolean passesOver(String station, String group, int partition) {
+        return watch.look().station(station).stream()
+                .flatMap(figures -> figures.groups().stream())
+                .anyMatch(one ->
+                        one.name().equals(group.replace('#', '.')) && PassedOverMessages.passesOver(one, partition));
     }
 
     /// Why a message was removed; empty if it exists or the cause is unknown.

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.message;
 
+import dev.stationmaster.engine.contract.ConsumerBacklog;
 import dev.stationmaster.engine.contract.ConsumerDetails;
 import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.contract.StationsReply;
@@ -37,9 +38,10 @@ public record PeekQuery(BrokerLink link, StationAdmin stations, MessagesQuery me
         Map<Integer, Unacknowledged> backlogs = new HashMap<>();
         TreeMap<Integer, Long> start = new TreeMap<>();
         for (StationsReply.Partition one : selected) {
-            backlog(station, one, group).ifPresent(backlog -> {
+            long next = position.next().getOrDefault(one.partition(), 0L);
+            backlog(station, one, group, next).ifPresent(backlog -> {
                 backlogs.put(one.partition(), backlog);
-                start.put(one.partition(), backlog.nextFrom(position.next().getOrDefault(one.partition(), 0L)));
+                start.put(one.partition(), backlog.nextFrom(next));
             });
         }
         if (backlogs.isEmpty()) {
@@ -58,7 +60,7 @@ public record PeekQuery(BrokerLink link, StationAdmin stations, MessagesQuery me
 
     /// Empty if the group has no consumer on this partition.
     private Optional<Unacknowledged> backlog(
-            StationsReply.Station station, StationsReply.Partition partition, String group) {
+            StationsReply.Station station, StationsReply.Partition partition, String group, long from) {
         // The name becomes a token of a subject, and no consumer can have these characters.
         if (group.isEmpty() || group.chars().anyMatch(c -> c <= ' ' || c == '*' || c == '>')) {
             return Optional.empty();
@@ -78,12 +80,22 @@ public record PeekQuery(BrokerLink link, StationAdmin stations, MessagesQuery me
                         TIMEOUT),
                 ConsumerDetails.Reply.class);
         if (info.has("error") || details.result() != ConsumerResult.DONE) {
-            throw new Refusal(
-                    Refusal.Kind.UNAVAILABLE,
-                    "SM-PARTITION-UNAVAILABLE",
-                    "Partition " + partition.partition() + " of station " + station.name()
-                            + " did not report consumer group " + group + "; try again");
+            throw unavailable(station, partition, group);
+        }
+        if (details.keyOrder() != null || messages.passesOver(station.name(), group, partition.partition())) {
+            ConsumerBacklog.Reply backlog = new PassedOverMessages(link)
+                    .readNext(partition, group, from)
+                    .orElseThrow(() -> unavailable(station, partition, group));
+            return Optional.of(Unacknowledged.of(partition, info, backlog));
         }
         return Optional.of(Unacknowledged.of(partition, info, details));
+    }
+
+    private static Refusal unavailable(StationsReply.Station station, StationsReply.Partition partition, String group) {
+        return new Refusal(
+                Refusal.Kind.UNAVAILABLE,
+                "SM-PARTITION-UNAVAILABLE",
+                "Partition " + partition.partition() + " of station " + station.name()
+                        + " did not report consumer group " + group + "; try again");
     }
 }

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.message;
 
+import dev.stationmaster.engine.contract.ConsumerBacklog;
 import dev.stationmaster.engine.contract.ConsumerDetails;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.station.ConsumerFilters;
@@ -10,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 
 /// Which messages of one partition a consumer has not acknowledged.
 ///
-/// @param inFlight delivered and unacknowledged, as far as the leader lists them
+/// @param inFlight delivered or passed over, and unacknowledged, as far as the leader lists them
 /// @param openFrom every message from this sequence on counts as unacknowledged
 /// @param filters empty for all subjects
 record Unacknowledged(NavigableSet<Long> inFlight, long openFrom, List<String> filters) {
@@ -23,6 +24,13 @@ record Unacknowledged(NavigableSet<Long> inFlight, long openFrom, List<String> f
                 ? info.at("/delivered/stream_seq").asLong(0)
                 : inFlight.last();
         return new Unacknowledged(inFlight, known + 1, ConsumerFilters.of(info, partition));
+    }
+
+    /// For a consumer that passes over messages; valid for one page from the sequence that `backlog` was asked for.
+    static Unacknowledged of(StationsReply.Partition partition, JsonNode info, ConsumerBacklog.Reply backlog) {
+        NavigableSet<Long> listed = new TreeSet<>(backlog.inFlight());
+        listed.addAll(backlog.waiting());
+        return new Unacknowledged(listed, backlog.through() + 1, ConsumerFilters.of(info, partition));
     }
 
     /// The lowest sequence from this one on that can be unacknowledged.

@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.watch;
 
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.Diagnosis.Kind;
+import dev.stationmaster.gateway.contract.KeyBlock;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -57,12 +58,20 @@ final class Diagnoses {
         if (group.isPartial()) {
             return Diagnosis.of(Kind.UNKNOWN);
         }
+        KeyDiagnoses keys = new KeyDiagnoses(group);
+        Optional<KeyBlock> stuck = keys.stuck();
+        if (stuck.isPresent()) {
+            return behind().withKeyBlock(stuck.get());
+        }
         if (isAtAckLimit() && (lag.isProblem() || isZero(group.settledPerSecond()))) {
             return Diagnosis.of(Kind.ALL_IN_HAND).messages(group.ackPending());
         }
         // A failing message is old until it becomes a dead letter, without delaying the others.
         boolean isOnlyRetrying = group.redelivered() > 0 && lag.isSmall();
-        return lag.isProblem() && !isOnlyRetrying ? cause() : healthy();
+        if (!lag.isProblem() || isOnlyRetrying) {
+            return healthy();
+        }
+        return keys.cause().map(behind()::withKeyBlock).orElseGet(this::cause);
     }
 
     /// Push consumers never pull, so deliveries and acks count too.
@@ -110,6 +119,10 @@ final class Diagnoses {
                     Diagnosis.of(Kind.SLOW_ACKS).messages(group.ackPending()).time(Math.round(slowest.millis()));
             return slowest.member().isEmpty() ? slow : slow.by(slowest.member());
         }
+        return behind();
+    }
+
+    private Diagnosis behind() {
         return lag.isGrowing()
                 ? Diagnosis.of(Kind.FALLING_BEHIND).messages(group.lag())
                 : Diagnosis.of(Kind.BEHIND).messages(group.lag()).time(lag.ageMillis());

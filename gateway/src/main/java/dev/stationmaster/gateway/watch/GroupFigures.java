@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.watch;
 
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -81,6 +82,30 @@ public record GroupFigures(String name, List<OnPartition> partitions, boolean is
     /// On each partition; -1 for no limit.
     public long maxAckPending() {
         return partitions.getFirst().consumer().maxAckPending();
+    }
+
+    /// That of the first partition that has one.
+    public DeliveryPolicy policy() {
+        return reference().policy();
+    }
+
+    /// The partitions whose policy or strict order is not the group's.
+    public List<Integer> differingPartitions() {
+        GroupStats.Consumer reference = reference();
+        DeliveryPolicy policy = reference.policy();
+        return partitions.stream()
+                .filter(on -> !on.consumer().policy().equals(policy)
+                        || (on.consumer().maxAckPending() == 1) != (reference.maxAckPending() == 1))
+                .map(OnPartition::partition)
+                .toList();
+    }
+
+    private GroupStats.Consumer reference() {
+        return partitions.stream()
+                .map(OnPartition::consumer)
+                .filter(consumer -> !consumer.policy().equals(DeliveryPolicy.NONE))
+                .findFirst()
+                .orElse(partitions.getFirst().consumer());
     }
 
     /// The first few filter subjects on its first partition; none if it reads the whole station.

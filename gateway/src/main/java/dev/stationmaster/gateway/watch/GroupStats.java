@@ -1,9 +1,13 @@
 package dev.stationmaster.gateway.watch;
 
+import dev.stationmaster.engine.contract.DeliveryStats;
+import dev.stationmaster.engine.contract.KeyOrderStatus;
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.gateway.contract.RemovalCounts;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -87,6 +91,7 @@ public record GroupStats(
     /// @param filters the first few of its `filterCount` filter subjects; none if it reads the whole partition
     /// @param ledger null from an older broker, below feature level 6, and for a consumer that is not replicated
     /// @param delaying whether it is a queue without consumers whose messages expire into a dead-letter exchange
+    /// @param delivery null for a consumer that delivers by sequence and has no policy
     public record Consumer(
             String name,
             long undelivered,
@@ -112,7 +117,63 @@ public record GroupStats(
             @Nullable List<String> filters,
             int filterCount,
             @Nullable Ledger ledger,
-            boolean delaying) {
+            boolean delaying,
+            @Nullable DeliveryStats delivery) {
+        /// Without a delivery policy.
+        public Consumer(
+                String name,
+                long undelivered,
+                long ackPending,
+                long redelivered,
+                long waiting,
+                long deliveredSeq,
+                long ackFloorSeq,
+                long delivered,
+                long acked,
+                @Nullable JsonNode oldestUnsettledTs,
+                int maxDeliver,
+                long maxAckPending,
+                long ackWaitMs,
+                long lastActiveTs,
+                long pausedMs,
+                int readers,
+                long lastPullTs,
+                @Nullable List<ReaderAcks> readerAcks,
+                @Nullable Long redeliveries,
+                @Nullable Long deliveredConsumerSeq,
+                @Nullable Long ackFloorConsumerSeq,
+                @Nullable List<String> filters,
+                int filterCount,
+                @Nullable Ledger ledger,
+                boolean delaying) {
+            this(
+                    name,
+                    undelivered,
+                    ackPending,
+                    redelivered,
+                    waiting,
+                    deliveredSeq,
+                    ackFloorSeq,
+                    delivered,
+                    acked,
+                    oldestUnsettledTs,
+                    maxDeliver,
+                    maxAckPending,
+                    ackWaitMs,
+                    lastActiveTs,
+                    pausedMs,
+                    readers,
+                    lastPullTs,
+                    readerAcks,
+                    redeliveries,
+                    deliveredConsumerSeq,
+                    ackFloorConsumerSeq,
+                    filters,
+                    filterCount,
+                    ledger,
+                    delaying,
+                    null);
+        }
 
         /// Without a ledger.
         public Consumer(
@@ -165,6 +226,20 @@ public record GroupStats(
                     filterCount,
                     null,
                     false);
+        }
+
+        public DeliveryPolicy policy() {
+            return delivery == null ? DeliveryPolicy.NONE : DeliveryPolicy.of(delivery.policy());
+        }
+
+        /// Empty unless it is ordered by key.
+        public Optional<KeyOrderStatus> keyOrder() {
+            return Optional.ofNullable(delivery).map(DeliveryStats::keyOrder);
+        }
+
+        /// Whether messages below `deliveredSeq` may never have been delivered.
+        public boolean passesOver() {
+            return delivery != null && delivery.passesOver();
         }
 
         public List<String> filterList() {

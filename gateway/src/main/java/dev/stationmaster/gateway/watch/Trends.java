@@ -14,6 +14,7 @@ public final class Trends {
     private final Map<Key, LagWindow> windows = new ConcurrentHashMap<>();
     private final Map<Key, ExpiryForecast> forecasts = new ConcurrentHashMap<>();
     private final Map<Key, DrainForecast> drains = new ConcurrentHashMap<>();
+    private final Map<Key, Map<Integer, Long>> passedOver = new ConcurrentHashMap<>();
     private volatile double nowSeconds;
 
     /// Skips partial readings, which would look like a drop in lag.
@@ -29,6 +30,7 @@ public final class Trends {
             for (GroupFigures group : station.groups()) {
                 Key key = new Key(station.name(), group.name());
                 existing.add(key);
+                notePassedOver(key, group);
                 forecasts.computeIfAbsent(key, _ -> new ExpiryForecast()).update(station, group, sample);
                 if (!group.isPartial()) {
                     windows.computeIfAbsent(key, _ -> new LagWindow()).add(seconds, group.lag());
@@ -44,7 +46,23 @@ public final class Trends {
             windows.keySet().retainAll(existing);
             drains.keySet().retainAll(existing);
             forecasts.keySet().retainAll(existing);
+            passedOver.keySet().retainAll(existing);
         }
+    }
+
+    private void notePassedOver(Key key, GroupFigures group) {
+        for (GroupFigures.OnPartition on : group.partitions()) {
+            if (on.consumer().passesOver()) {
+                passedOver
+                        .computeIfAbsent(key, _ -> new ConcurrentHashMap<>())
+                        .put(on.partition(), on.consumer().deliveredSeq());
+            }
+        }
+    }
+
+    /// The delivered mark when the group was last seen to pass over messages; 0 if it never was.
+    public long passedOverThrough(String station, String group, int partition) {
+        return passedOver.getOrDefault(new Key(station, group), Map.of()).getOrDefault(partition, 0L);
     }
 
     void clear() {

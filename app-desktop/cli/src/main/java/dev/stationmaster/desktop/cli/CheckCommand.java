@@ -45,6 +45,13 @@ final class CheckCommand implements Callable<Integer> {
     private boolean strict;
 
     @Option(
+            names = "--order-by-key",
+            description =
+                    "Order the group by key, fail some messages once, and check that each key stays in order. Uses "
+                            + OrderCheck.Shape.KEYS_DEFAULT + " keys unless --keys is given.")
+    private boolean isOrderedByKey;
+
+    @Option(
             names = "--kill-leader",
             description = "Kill the leader of the first partition halfway through, and restart it at the end.")
     private boolean killsLeader;
@@ -54,6 +61,9 @@ final class CheckCommand implements Callable<Integer> {
         if (!order) {
             throw ClusterException.wrongUsage("Missing required option: --order");
         }
+        if (strict && isOrderedByKey) {
+            throw ClusterException.wrongUsage("--strict-order and --order-by-key cannot be combined");
+        }
         TypedValues.requireRange("--messages", messages, 1, OrderCheck.Shape.MESSAGES_MAX);
         TypedValues.requireRange("--partitions", partitions, 1, OrderCheck.Shape.PARTITIONS_MAX);
         TypedValues.requireRange("--keys", keys, 0, OrderCheck.Shape.KEYS_MAX);
@@ -61,7 +71,7 @@ final class CheckCommand implements Callable<Integer> {
         OrderCheck.Shape shape = new OrderCheck.Shape(messages, partitions, keys, members, strict, killsLeader);
         try (ApiClient api = remote.connect();
                 HttpConsoleLink link = new HttpConsoleLink(api.credentials());
-                OrderCheck check = new OrderCheck(link, shape)) {
+                OrderCheck check = new OrderCheck(link, isOrderedByKey ? shape.withOrderByKey() : shape)) {
             OrderCheck.Report report = check.run((_, _) -> {});
             remote.report(report, OrderCheckText.lines(report));
             return report.isFine() ? 0 : 1;

@@ -3,8 +3,10 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.i18n.LossText;
 import dev.stationmaster.desktop.i18n.StationName;
+import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.api.GroupEndpoints;
+import dev.stationmaster.gateway.contract.DeliverySettings;
 import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
@@ -212,23 +214,77 @@ final class GroupCommand extends CommandGroup {
         return change(remote, which, new GroupChange(false, null, null), "Resumed " + which.describe() + ".");
     }
 
+    /// The settings that `edit` changes; at least one.
+    static final class Settings {
+        @Option(
+                names = "--strict-order",
+                paramLabel = "true|false",
+                description = "Allow only one unacknowledged message per partition. This keeps redeliveries in order "
+                        + "but lowers throughput. Turns --order-by off.")
+        private @Nullable Boolean strict;
+
+        @Option(
+                names = "--order-by",
+                paramLabel = "KEY",
+                description = "Allow only one unacknowledged message per key: a JSON field, headers.NAME, subject, "
+                        + "key (the topic or routing key), or off. Turns strict order off.")
+        private @Nullable String orderBy;
+
+        @Option(
+                names = "--on-dead-letter",
+                paramLabel = "continue|wait",
+                description = "Whether a key continues after a dead letter, or waits until that is resent or dropped. "
+                        + "It always continues if the station keeps no dead letters.")
+        private @Nullable String onDeadLetter;
+
+        @Option(
+                names = "--retry-backoff",
+                paramLabel = "DELAYS",
+                description = "Delays before redeliveries, such as 1s,10s,2m (the last one repeats), or off.")
+        private @Nullable String retryBackoff;
+
+        boolean hasPolicy() {
+            return orderBy != null || onDeadLetter != null || retryBackoff != null;
+        }
+    }
+
     @Command(name = "edit", mixinStandardHelpOptions = true, description = "Change the settings of a consumer group.")
-    int edit(
-            @Mixin Remote remote,
-            @Mixin Which which,
-            @Option(
-                            names = "--strict-order",
-                            paramLabel = "true|false",
-                            required = true,
-                            description =
-                                    "Allow only one unacknowledged message per partition. This keeps redeliveries in order "
-                                            + "but lowers throughput.")
-                    boolean strict) {
+    int edit(@Mixin Remote remote, @Mixin Which which, @Mixin Settings settings) {
+        GroupChange change = GroupChange.builder()
+                .strict(settings.strict)
+                .orderBy(settings.orderBy)
+                .onDeadLetter(settings.onDeadLetter)
+                .retryBackoff(settings.retryBackoff)
+                .build();
+        if (settings.hasPolicy()) {
+            return changePolicy(remote, which, change);
+        }
+        if (settings.strict == null) {
+            throw ClusterException.wrongUsage(
+                    "Missing required option: one of --strict-order, --order-by, --on-dead-letter, --retry-backoff");
+        }
         return change(
                 remote,
                 which,
-                new GroupChange(null, null, strict),
-                (strict ? "Enabled" : "Disabled") + " strict ordering for " + which.describe() + ".");
+                change,
+                (settings.strict ? "Enabled" : "Disabled") + " strict ordering for " + which.describe() + ".");
+    }
+
+    private static int changePolicy(Remote remote, Which which, GroupChange change) {
+        try (ApiClient api = remote.connect()) {
+            // A gateway of an earlier release would ignore the new fields and report success.
+            GroupView before = api.send(which.call(GroupEndpoints.GET));
+            DeliverySettings current = before.summary().delivery();
+            if (current == null) {
+                throw ClusterException.failed("SM-GROUP-REFUSED", Texts.t("delivery.unsupported"));
+            }
+            JsonNode reply = api.json(which.call(GroupEndpoints.UPDATE).body(change));
+            remote.report(
+                    reply,
+                    GroupOutput.changed(
+                            which.describe(), current, before.settings().isStrict(), change));
+        }
+        return 0;
     }
 
     private static int change(Remote remote, Which which, GroupChange change, String done) {

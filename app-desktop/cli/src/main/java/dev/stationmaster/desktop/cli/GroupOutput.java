@@ -3,9 +3,14 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupAdvice;
 import dev.stationmaster.desktop.i18n.GroupWords;
+import dev.stationmaster.desktop.i18n.KeyOrderText;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.desktop.i18n.UnreadText;
+import dev.stationmaster.engine.message.DeliveryPolicy;
+import dev.stationmaster.gateway.contract.BlockedKeys;
+import dev.stationmaster.gateway.contract.DeliverySettings;
+import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.contract.GroupLedger;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
@@ -14,6 +19,7 @@ import dev.stationmaster.gateway.contract.UnreadExpiry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +29,68 @@ final class GroupOutput {
     private static final String PARTITION_ROW = "%-9s %12s %14s %14s %10s %12s";
     private static final String LEDGER_ROW = "  %-30s %12s";
     private static final String MEMBER_ROW = "%-28s %-12s %9s %9s %8s %8s";
+    private static final String KEY_ROW = "%-32s %9s %9s %12s %8s  %s";
 
     private GroupOutput() {}
+
+    /// Confirms a change with the settings that the group has now.
+    static List<String> changed(String group, DeliverySettings before, boolean wasStrict, GroupChange change) {
+        String orderBy = Boolean.TRUE.equals(change.strict()) ? DeliveryPolicy.OFF : before.orderBy();
+        DeliveryPolicy policy = DeliveryPolicy.of(Map.of(
+                DeliveryPolicy.ORDER_BY, Objects.requireNonNullElse(change.orderBy(), orderBy),
+                DeliveryPolicy.ON_DEAD_LETTER, Objects.requireNonNullElse(change.onDeadLetter(), before.onDeadLetter()),
+                DeliveryPolicy.RETRY_BACKOFF,
+                        Objects.requireNonNullElse(change.retryBackoff(), before.retryBackoff())));
+        DeliverySettings now = DeliverySettings.of(policy, before.keepsDeadLetters(), List.of());
+        boolean isStrict = Objects.requireNonNullElse(change.strict(), wasStrict && !now.hasOrderKey());
+        List<String> lines = new ArrayList<>(List.of("Updated " + group + "."));
+        lines.addAll(delivery(now, isStrict));
+        return lines;
+    }
+
+    /// @param settings null from a gateway of an earlier release
+    private static List<String> delivery(@Nullable DeliverySettings settings, boolean isStrict) {
+        List<String> lines = new ArrayList<>(List.of(field("Strict order:", isStrict)));
+        if (settings != null) {
+            lines.add(field("Order by:", settings.orderBy()));
+            if (settings.hasOrderKey() || settings.waitsForDeadLetters()) {
+                lines.add(field("On dead letter:", settings.onDeadLetter()));
+            }
+            lines.add(field("Retry backoff:", settings.retryBackoff()));
+            String warning = KeyOrderText.warning(settings);
+            if (!warning.isEmpty()) {
+                lines.add(field("Warning:", warning));
+            }
+        }
+        return lines;
+    }
+
+    private static List<String> blockedKeys(BlockedKeys keys, long nowMillis) {
+        List<String> lines = new ArrayList<>(List.of(field("Keys:", KeyOrderText.totals(keys))));
+        if (!keys.blocked().isEmpty()) {
+            lines.add(KEY_ROW.formatted("BLOCKED KEY", "PARTITION", "BACKLOG", "BY SEQUENCE", "FOR", "STATE"));
+        }
+        for (BlockedKeys.Key key : keys.blocked()) {
+            lines.add(KEY_ROW.formatted(
+                    KeyOrderText.key(key),
+                    key.partition(),
+                    key.backlog(),
+                    key.sequence(),
+                    ago(key.sinceMillis(), nowMillis),
+                    KeyOrderText.state(key)));
+        }
+        return lines;
+    }
+
+    /// The status, and the key of a group that is ordered by one.
+    private static String status(GroupsView.Row row, long nowMillis) {
+        String status = GroupWords.status(row.diagnosis(), nowMillis);
+        DeliverySettings settings = row.delivery();
+        if (settings != null && !settings.differingPartitions().isEmpty()) {
+            return status + "; settings differ between partitions";
+        }
+        return settings != null && settings.hasOrderKey() ? status + "; ordered by " + settings.orderBy() : status;
+    }
 
     static List<String> list(GroupsView view, long nowMillis) {
         List<String> lines = new ArrayList<>();
@@ -46,7 +112,7 @@ final class GroupOutput {
                     ago(row.oldestMillis(), nowMillis),
                     GroupWords.trend(row),
                     GroupWords.catchUp(row),
-                    GroupWords.status(row.diagnosis(), nowMillis)));
+                    status(row, nowMillis)));
         }
         if (view.total() > view.groups().size()) {
             lines.add("Showing " + view.groups().size() + " of " + view.total() + " groups.");
@@ -69,12 +135,12 @@ final class GroupOutput {
         lines.add(field("Lag:", lag(row) + ", " + GroupWords.outlook(row)));
         lines.add(field("Ack wait:", TypedValues.formatDuration(settings.ackWaitMillis())));
         lines.add(field("Max deliveries:", settings.maxDeliver() < 0 ? "unlimited" : settings.maxDeliver()));
-        lines.add(field("Strict order:", settings.isStrict()));
+        lines.addAll(delivery(row.delivery(), settings.isStrict()));
         if (settings.filterCount() > 0) {
             lines.add(field("Filters:", GroupWords.filters(settings)));
         }
         GroupAdvice.command(row).ifPresent(command -> {
-            lines.add(field("Hint:", GroupAdvice.text(row, nowMillis)));
+            lines.add(field("Hint:", (KeyOrderText.culprit(view) + " " + GroupAdvice.text(row, nowMillis)).strip()));
             if (!command.showsGroup()) {
                 lines.add(field("", remote.shellCommand(command.arguments().toArray(String[]::new))));
             }
@@ -89,6 +155,10 @@ final class GroupOutput {
         lines.addAll(ledger(view.ledger()));
         lines.add("");
         lines.addAll(partitions(view));
+        if (view.blockedKeys() != null) {
+            lines.add("");
+            lines.addAll(blockedKeys(view.blockedKeys(), nowMillis));
+        }
         lines.add("");
         lines.add(MEMBER_ROW.formatted("MEMBER", "CLIENT", "LAST PULL", "LAST ACK", "UNACKED", "ACK TIME"));
         for (GroupView.Member member : view.members()) {

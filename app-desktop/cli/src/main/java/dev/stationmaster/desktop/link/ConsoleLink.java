@@ -206,6 +206,13 @@ public interface ConsoleLink {
     /// @param untilMillis the time of the newest delivery, 0 for no limit
     OrderView order(String station, String group, int marks, long untilMillis);
 
+    /// The same with a key of each delivered message.
+    ///
+    /// @param key `""` for the one that the group is ordered by, if any
+    default OrderView order(String station, String group, int marks, long untilMillis, String key) {
+        return order(station, group, marks, untilMillis);
+    }
+
     /// What became of a message.
     JourneyView journey(String station, int partition, long sequence);
 

@@ -318,10 +318,16 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
 
     @Override
     public OrderView order(String station, String group, int marks, long untilMillis) {
+        return order(station, group, marks, untilMillis, "");
+    }
+
+    @Override
+    public OrderView order(String station, String group, int marks, long untilMillis, String key) {
         return api.send(GroupEndpoints.GET_ORDER
                 .call(station, group)
                 .query(GroupEndpoints.MARKS, marks)
-                .query(GroupEndpoints.UNTIL, untilMillis));
+                .query(GroupEndpoints.UNTIL, untilMillis)
+                .query(GroupEndpoints.KEY, key.isEmpty() ? null : key));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.traffic;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.StationClient;
@@ -30,6 +31,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -45,6 +48,11 @@ public final class OrderCheck implements AutoCloseable {
     private static final String GROUP = "check";
     private static final int IN_FLIGHT_MAX = 256;
     private static final int BATCH = 64;
+    private static final String KEY_HEADER = "key";
+
+    /// With order by key, one message in so many fails once, so that its key has to wait for the redelivery.
+    private static final int FAILS_EVERY = 47;
+
     private static final Duration FETCH_WAIT = Duration.ofMillis(300);
     private static final Duration LOOK = Duration.ofMillis(500);
 
@@ -59,16 +67,36 @@ public final class OrderCheck implements AutoCloseable {
     /// @param keys that messages have in turn, each in one partition; 0 for none
     /// @param isStrict whether the group gets one message of a partition at a time
     /// @param killsLeader kills the leader of the first partition when half of the messages have come
-    public record Shape(int messages, int partitions, int keys, int members, boolean isStrict, boolean killsLeader) {
+    /// @param isOrderedByKey whether the group gets one message of a key at a time
+    public record Shape(
+            int messages,
+            int partitions,
+            int keys,
+            int members,
+            boolean isStrict,
+            boolean killsLeader,
+            boolean isOrderedByKey) {
         public static final int MESSAGES_MAX = 10_000_000;
         public static final int PARTITIONS_MAX = 64;
         public static final int KEYS_MAX = 100_000;
         public static final int MEMBERS_MAX = 64;
+        public static final int KEYS_DEFAULT = 100;
+
+        /// Without order by key.
+        public Shape(int messages, int partitions, int keys, int members, boolean isStrict, boolean killsLeader) {
+            this(messages, partitions, keys, members, isStrict, killsLeader, false);
+        }
+
+        /// With order by key in place of strict order, and [#KEYS_DEFAULT] keys if it has none.
+        public Shape withOrderByKey() {
+            return new Shape(messages, partitions, keys == 0 ? KEYS_DEFAULT : keys, members, false, killsLeader, true);
+        }
     }
 
     /// @param order what the record of the leaders finds, and keys that went astray
     /// @param unknown times of which no leader has a record
     /// @param killed node that was killed, null for none
+    /// @param keysInOrder null unless order by key was checked; `guarantee` is then `UNKNOWN` or `BROKEN`
     public record Report(
             int sent,
             CheckTally.Numbers lost,
@@ -79,7 +107,33 @@ public final class OrderCheck implements AutoCloseable {
             List<OrderFinding> findings,
             int unknown,
             long longestPauseMillis,
-            @Nullable Integer killed) {
+            @Nullable Integer killed,
+            @Nullable Boolean keysInOrder) {
+        /// Of a check without order by key.
+        public Report(
+                int sent,
+                CheckTally.Numbers lost,
+                CheckTally.Numbers storedTwice,
+                CheckTally.Numbers deliveredAgain,
+                Guarantee guarantee,
+                Map<OrderFinding.Kind, Long> order,
+                List<OrderFinding> findings,
+                int unknown,
+                long longestPauseMillis,
+                @Nullable Integer killed) {
+            this(
+                    sent,
+                    lost,
+                    storedTwice,
+                    deliveredAgain,
+                    guarantee,
+                    order,
+                    findings,
+                    unknown,
+                    longestPauseMillis,
+                    killed,
+                    null);
+        }
 
         /// Whether nothing happened that must not happen.
         public boolean isFine() {
@@ -91,6 +145,7 @@ public final class OrderCheck implements AutoCloseable {
     private final Shape shape;
     private final String station = "check-" + Long.toString(System.nanoTime(), 36);
     private final CheckTally tally = new CheckTally();
+    private final KeyOrderTally keyTally = new KeyOrderTally();
     private final Set<OrderFinding> findings = new LinkedHashSet<>();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
@@ -132,6 +187,9 @@ public final class OrderCheck implements AutoCloseable {
             if (shape.isStrict) {
                 link.changeGroup(station, GROUP, new GroupChange(null, null, true));
             }
+            if (shape.isOrderedByKey) {
+                orderByKey();
+            }
             link.order(station, GROUP); // has the leaders record
             threads.forEach(Thread::start);
             threads.add(Thread.ofPlatform().daemon().name("check-producer").start(() -> {
@@ -144,6 +202,26 @@ public final class OrderCheck implements AutoCloseable {
             return watch(progress);
         } finally {
             threads.forEach(Thread::interrupt);
+        }
+    }
+
+    /// Waits until the gateway has seen the setting, because it would analyze the first deliveries without it.
+    private void orderByKey() throws InterruptedException {
+        if (link.group(station, GROUP).summary().delivery() == null) {
+            throw ClusterException.failed("SM-CHECK", Texts.t("delivery.unsupported"));
+        }
+        link.changeGroup(
+                station,
+                GROUP,
+                GroupChange.builder().orderBy("headers." + KEY_HEADER).build());
+        long endNanos = System.nanoTime() + SILENCE_MAX.toNanos();
+        while (link.order(station, GROUP).keyGuarantee() == null) {
+            if (System.nanoTime() - endNanos > 0) {
+                throw ClusterException.failed(
+                        "SM-CHECK",
+                        "Check aborted: the group was not ordered by key within " + SILENCE_MAX.toSeconds() + " s");
+            }
+            TimeUnit.NANOSECONDS.sleep(LOOK.toNanos());
         }
     }
 
@@ -169,7 +247,7 @@ public final class OrderCheck implements AutoCloseable {
             throw ClusterException.failed("SM-CHECK", "Check aborted: " + cause.getMessage());
         }
         OrderView last = look();
-        findings.addAll(tally.keys());
+        findings.addAll(shape.isOrderedByKey ? keyTally.findings() : tally.keys());
         Map<OrderFinding.Kind, Long> counts = findings.stream()
                 .collect(Collectors.groupingBy(OrderFinding::kind, TreeMap::new, Collectors.counting()));
         return new Report(
@@ -177,12 +255,20 @@ public final class OrderCheck implements AutoCloseable {
                 tally.lost(shape.messages),
                 tally.storedTwice(),
                 tally.deliveredAgain(),
-                Guarantee.of(tally.seen(), shape.members, shape.isStrict ? 1 : -1, counts.keySet()),
+                guarantee(counts.keySet()),
                 counts,
                 List.copyOf(findings),
                 last == null ? 0 : last.holes().size(),
                 tally.longestPauseMillis(),
-                killed);
+                killed,
+                shape.isOrderedByKey ? (Boolean) findings.isEmpty() : null);
+    }
+
+    private Guarantee guarantee(Set<OrderFinding.Kind> found) {
+        if (shape.isOrderedByKey) {
+            return found.isEmpty() ? Guarantee.UNKNOWN : Guarantee.BROKEN;
+        }
+        return Guarantee.of(tally.seen(), shape.members, shape.isStrict ? 1 : -1, found);
     }
 
     private @Nullable OrderView look() {
@@ -232,6 +318,9 @@ public final class OrderCheck implements AutoCloseable {
 
     private Sent send(JetStream stream, int number, List<Integer> partitions) {
         Headers headers = new Headers().add("msg-id", station + "-" + number);
+        if (shape.isOrderedByKey) {
+            headers.add(KEY_HEADER, key(number));
+        }
         byte[] payload = String.valueOf(number).getBytes(StandardCharsets.US_ASCII);
         String subject = StationClient.subject(station, partition(number, partitions));
         return new Sent(number, System.nanoTime(), stream.publishAsync(subject, headers, payload));
@@ -266,12 +355,46 @@ public final class OrderCheck implements AutoCloseable {
                             StationClient.subject(station, partition),
                             PullSubscribeOptions.bind(StationClient.stream(station, partition), GROUP)));
         }
+        if (shape.isOrderedByKey) {
+            takeByKey(member, subscriptions);
+            return;
+        }
         while (!Thread.interrupted()) {
             for (Map.Entry<Integer, JetStreamSubscription> entry : subscriptions.entrySet()) {
                 for (Message message : entry.getValue().fetch(shape.isStrict ? 1 : BATCH, FETCH_WAIT)) {
                     tally.accept(message, member, entry.getKey(), this::key);
                 }
             }
+        }
+    }
+
+    /// Reads all partitions at once. A message that waited in a buffer beyond its ack wait would seem out of order.
+    private void takeByKey(String member, Map<Integer, JetStreamSubscription> subscriptions) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            subscriptions.forEach((partition, subscription) -> threads.execute(() -> {
+                try {
+                    while (!Thread.interrupted()) {
+                        // Unlike a fetch, this does not wait for a full batch, which only the acks can release.
+                        subscription
+                                .iterate(BATCH, FETCH_WAIT)
+                                .forEachRemaining(message -> acceptByKey(message, member, partition));
+                    }
+                } catch (RuntimeException cause) {
+                    failure.compareAndSet(null, cause);
+                }
+            }));
+        }
+    }
+
+    private void acceptByKey(Message message, String member, int partition) {
+        int number = Integer.parseInt(new String(message.getData(), StandardCharsets.US_ASCII));
+        long sequence = message.metaData().streamSequence();
+        keyTally.delivered(key(number), partition, sequence, member);
+        if (number % FAILS_EVERY == 0 && message.metaData().deliveredCount() == 1) {
+            message.nak();
+        } else {
+            keyTally.acknowledged(key(number), sequence);
+            tally.accept(message, member, partition, this::key);
         }
     }
 

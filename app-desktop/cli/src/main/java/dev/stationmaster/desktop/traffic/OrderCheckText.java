@@ -15,7 +15,8 @@ public final class OrderCheckText {
         line(text, "lost", numbers(report.lost()));
         line(text, "duplicated", numbers(report.storedTwice()));
         line(text, "redelivered", numbers(report.deliveredAgain()));
-        line(text, "order", report.guarantee().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+        String guarantee = report.guarantee().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        line(text, "order", Boolean.TRUE.equals(report.keysInOrder()) ? "by key" : guarantee);
         report.order().forEach((kind, count) -> line(text, "", words(kind) + ": " + count + example(report, kind)));
         if (report.unknown() > 0) {
             line(

@@ -8,6 +8,7 @@ import io.nats.client.PullSubscribeOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.core.JacksonException;
@@ -59,13 +60,15 @@ record OrderReader(String group, String name, Manner manner) implements Clerk {
         }
         while (!Thread.interrupted()) {
             for (JetStreamSubscription subscription : subscriptions) {
-                Clerk.untilDone(client, () -> take(subscription.fetch(BATCH, FETCH_WAIT)));
+                Clerk.untilDone(client, () -> take(subscription.iterate(BATCH, FETCH_WAIT)));
             }
         }
     }
 
-    private void take(List<Message> messages) throws InterruptedException {
-        for (Message message : messages) {
+    /// Does not wait for a full batch: with order by key, each ack releases the next message of its customer.
+    private void take(Iterator<Message> messages) throws InterruptedException {
+        while (messages.hasNext()) {
+            Message message = messages.next();
             Thread.sleep(manner.millis());
             if (accepts(message)) {
                 message.ack();

@@ -44,6 +44,9 @@ public enum Action {
     GROUP_RESET(Glyph.LIVE, Guard.UNDO, null, "group reset {1} {2*} --station {0}"),
     GROUP_STRICT(Glyph.SETTINGS, Guard.NONE, null, "group edit {1} --station {0} --strict-order=true"),
     GROUP_RELAX(Glyph.SETTINGS, Guard.NONE, null, "group edit {1} --station {0} --strict-order=false"),
+    /// Its dialog asks for the settings.
+    GROUP_DELIVERY(Glyph.SETTINGS, Guard.NONE, null, "group edit {1} --station {0} {2*}"),
+    GROUP_ORDER_BY(Glyph.SETTINGS, Guard.NONE, null, "group edit {1} --station {0} {2*}"),
     GROUP_PAUSE(Glyph.PAUSE, Guard.NONE, null, "group pause {1} --station {0}"),
     GROUP_RESUME(Glyph.PLAY, Guard.NONE, null, "group resume {1} --station {0}"),
     GROUP_REMOVE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "group rm {1} --station {0} --yes"),

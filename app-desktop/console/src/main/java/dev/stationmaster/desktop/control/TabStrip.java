@@ -31,6 +31,15 @@ public final class TabStrip extends FlowPane {
         getChildren().add(button);
     }
 
+    /// Hides or shows a tab. If the selected one is hidden, the first is selected.
+    public void setShown(int index, boolean isShown) {
+        buttons.get(index).setVisible(isShown);
+        buttons.get(index).setManaged(isShown);
+        if (!isShown && selected == index) {
+            select(0);
+        }
+    }
+
     public int selected() {
         return selected;
     }

@@ -2,7 +2,9 @@ package dev.stationmaster.desktop.masking;
 
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.engine.contract.AmqpProperties;
+import dev.stationmaster.gateway.contract.BlockedKeys;
 import dev.stationmaster.gateway.contract.DeadLettersView;
+import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.LetterComparison;
 import dev.stationmaster.gateway.contract.MendPreview;
@@ -79,6 +81,7 @@ public final class MaskedViews {
                         whole.deliveries(),
                         fields(whole.fields()));
             case OrderView view -> order(view);
+            case GroupView view -> group(view);
             case LetterComparison comparison -> comparison(comparison);
             case MendPreview preview ->
                 new MendPreview(preview.samples().stream().map(this::sample).toList());
@@ -136,22 +139,58 @@ public final class MaskedViews {
                 amqp(letter.amqp()));
     }
 
-    private static OrderView order(OrderView view) {
-        return new OrderView(
-                view.recording(),
-                view.sinceMillis(),
-                view.guarantee(),
-                view.deliveries(),
-                view.members(),
-                view.maxAckPending(),
-                view.counts(),
-                view.findings().stream().map(MaskedViews::finding).toList(),
-                view.lanes(),
-                view.holes(),
-                view.otherGroups());
+    private GroupView group(GroupView view) {
+        BlockedKeys keys = view.blockedKeys();
+        if (keys == null || !isMasked(keys.orderBy())) {
+            return view;
+        }
+        List<BlockedKeys.Key> blocked = keys.blocked().stream()
+                .map(key -> new BlockedKeys.Key(
+                        key.partition(),
+                        key.key().isEmpty() ? "" : FieldMask.MARK,
+                        key.backlog(),
+                        key.sequence(),
+                        key.state(),
+                        key.deliveries(),
+                        key.sinceMillis()))
+                .toList();
+        return view.toBuilder()
+                .blockedKeys(new BlockedKeys(
+                        keys.orderBy(),
+                        keys.keys(),
+                        keys.messages(),
+                        keys.deadLetterKeys(),
+                        keys.lookAheadFull(),
+                        blocked))
+                .build();
     }
 
-    /// A partition key may be the value of any field, so it is masked whenever a field is.
+    /// Whether the values of an order key are hidden. A message's own key may be that of a header or a routing key.
+    private boolean isMasked(String orderKey) {
+        return mask.occursIn(orderKey.equals("key") ? "sm-key routing-key topic" : orderKey);
+    }
+
+    private OrderView order(OrderView view) {
+        OrderView.Builder masked = view.toBuilder();
+        // Without a known source, a partition key may be the value of any field.
+        if (view.keyGuarantee() == null || isMasked(view.keyGuarantee().orderBy())) {
+            masked.findings(view.findings().stream().map(MaskedViews::finding).toList());
+        }
+        if (view.keys() != null && isMasked(view.keys().source())) {
+            masked.lanes(view.lanes().stream().map(MaskedViews::lane).toList());
+        }
+        return masked.build();
+    }
+
+    private static OrderView.Lane lane(OrderView.Lane lane) {
+        List<OrderView.Mark> marks = lane.marks().stream()
+                .map(mark -> mark.key() == null || mark.key().isEmpty()
+                        ? mark
+                        : mark.toBuilder().key(FieldMask.MARK).build())
+                .toList();
+        return new OrderView.Lane(lane.partition(), marks, lane.waiting(), lane.earlier());
+    }
+
     private static OrderFinding finding(OrderFinding finding) {
         return new OrderFinding(
                 finding.kind(),

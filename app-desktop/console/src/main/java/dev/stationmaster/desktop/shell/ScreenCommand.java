@@ -76,7 +76,9 @@ record ScreenCommand(
                         each(action, Scope.STATION, _ -> new Place.Stations(), Trigger.IN_PLACE);
                     case STATIONS_EDIT, STATIONS_TAG, STATIONS_PURGE, STATIONS_REMOVE ->
                         at(action, new Place.Stations(), Trigger.SELECT);
-                    case GROUP_STRICT, GROUP_RELAX, GROUP_PAUSE, GROUP_RESUME, GROUP_REMOVE ->
+                    case GROUP_ORDER_BY ->
+                        each(action, Scope.GROUP, on -> new Place.Order(on.getFirst(), on.getLast()), Trigger.SELECT);
+                    case GROUP_STRICT, GROUP_RELAX, GROUP_DELIVERY, GROUP_PAUSE, GROUP_RESUME, GROUP_REMOVE ->
                         each(action, Scope.GROUP, ScreenCommand::group, Trigger.RUN);
                     case GROUP_RESET ->
                         each(action, Scope.GROUP, ScreenCommand::group, Trigger.PRESS)

@@ -36,6 +36,7 @@ class ActionCommandTest {
         List<String> on = switch (action) {
             case CLUSTER_SCALE -> List.of("--nodes=1", "--shrink");
             case GROUP_RESET -> List.of("7", "8", "6", "--back=9", "--partition=2");
+            case GROUP_DELIVERY, GROUP_ORDER_BY -> List.of("7", "8", "--order-by=customer");
             case KEY_EDIT, KEY_DELETE, KEY_PURGE -> List.of("7", "8", "--revision=9");
             case USER_ROLE -> List.of("7", "--read=8*");
             case STATION_EDIT -> List.of("7", "--retention=age=8d");

@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.GroupsView;
+import dev.stationmaster.gateway.contract.KeyBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,10 @@ public final class GroupAdvice {
 
     private static String lagText(GroupsView.Row row, long nowMillis) {
         Diagnosis diagnosis = row.diagnosis();
+        Optional<KeyBlock> block = KeyOrderText.known(diagnosis.keyBlock());
+        if (block.isPresent()) {
+            return KeyOrderText.advice(block.get());
+        }
         String lag = GroupWords.lag(row);
         String age = Figures.span(row.oldestMillis() == null ? null : (Long) (nowMillis - row.oldestMillis()));
         return switch (diagnosis.kind()) {
@@ -70,6 +75,12 @@ public final class GroupAdvice {
     public static Optional<Command> command(GroupsView.Row row) {
         String station = "--station=" + row.station();
         String group = "--group=" + row.group();
+        KeyBlock block = row.diagnosis().keyBlock();
+        if (block != null) {
+            return block.cause().equals(KeyBlock.DEAD_LETTER)
+                    ? Optional.of(new Command(List.of("dls", "ls"), List.of(), List.of(station, group)))
+                    : command("group info", row.group(), station);
+        }
         return switch (row.diagnosis().kind()) {
             case PAUSED -> command("group resume", row.group(), station);
             case NO_MEMBER, FALLING_BEHIND, BEHIND -> command("peek", row.station(), group);

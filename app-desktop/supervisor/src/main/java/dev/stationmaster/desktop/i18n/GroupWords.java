@@ -6,9 +6,11 @@ import dev.stationmaster.gateway.contract.CatchUp;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
+import dev.stationmaster.gateway.contract.KeyBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// How a consumer group stands, in words: the same in the console and on the command line.
@@ -22,6 +24,10 @@ public final class GroupWords {
 
     /// What is going on, with its evidence, in a few words.
     public static String diagnosis(Diagnosis found, long nowMillis) {
+        Optional<KeyBlock> block = KeyOrderText.known(found.keyBlock());
+        if (block.isPresent()) {
+            return KeyOrderText.diagnosis(block.get());
+        }
         String key = "diagnosis." + found.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
         String count = Figures.count(found.count());
         return switch (found.kind()) {

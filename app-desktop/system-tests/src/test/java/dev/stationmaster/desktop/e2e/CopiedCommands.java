@@ -183,6 +183,7 @@ final class CopiedCommands implements AutoCloseable {
             case GROUP_RESET -> List.of(station, "g", "--back=2");
             case STATION_EDIT, STATIONS_EDIT -> List.of(station, "--retention=messages=2", "--yes");
             case GROUP_PAUSE, GROUP_RESUME, GROUP_STRICT, GROUP_RELAX, GROUP_REMOVE -> List.of(station, "g");
+            case GROUP_DELIVERY, GROUP_ORDER_BY -> List.of(station, "g", "--order-by=subject");
             case SCHEMA_ATTACH -> List.of(station, station);
             case SCHEMA_ACTIVATE -> List.of(station, "2");
             case MESSAGE_SEND -> List.of(station, "it's new");
@@ -214,6 +215,9 @@ final class CopiedCommands implements AutoCloseable {
             case GROUP_RESUME -> link.changeGroup(station, "g", new GroupChange(false, null, null));
             case GROUP_STRICT, GROUP_RELAX ->
                 link.changeGroup(station, "g", new GroupChange(null, null, action == Action.GROUP_STRICT));
+            case GROUP_DELIVERY, GROUP_ORDER_BY ->
+                link.changeGroup(
+                        station, "g", GroupChange.builder().orderBy("subject").build());
             case GROUP_REMOVE -> link.removeGroup(station, "g");
             case MESSAGE_SEND -> link.produce(station, new ProduceRequest(null, "it's new", null, null));
             case MESSAGES_EXPORT -> export(station);

@@ -21,8 +21,8 @@ public enum StoredKind {
     TEMPORARY_QUEUE("temporary queue", "temporary queues", Location.OWN_STREAMS, Scope.NONE),
     /// A stream with MQTT sessions, retained messages or the AMQP topology.
     INTERNAL_STREAM("internal stream", "internal streams", Location.OWN_STREAMS, Scope.BACKUP),
-    /// A consumer group, or a durable or named JetStream consumer.
-    CONSUMER("consumer", "consumers", Location.INSIDE_STREAM, Scope.BACKUP),
+    /// A consumer group, or a durable or named JetStream consumer. Definitions have its order and retry settings.
+    CONSUMER("consumer", "consumers", Location.INSIDE_STREAM, Scope.BACKUP_AND_DEFINITIONS),
     SCHEDULE("schedule", "schedules", Location.INSIDE_STREAM, Scope.BACKUP),
     DEAD_LETTER("dead letter", "dead letters", Location.DATABASE, Scope.BACKUP),
     /// Also the Slack integration.

@@ -41,6 +41,7 @@ final class AdvicePane extends VBox {
         this.keepLonger = keepLonger;
         this.isOnGroupScreen = isOnGroupScreen;
         setId("group-advice");
+        text.setId("group-advice-text");
         commandLabel.setId("group-command");
         HBox commandRow = Labels.row(
                 8,
@@ -71,7 +72,12 @@ final class AdvicePane extends VBox {
     }
 
     void show(GroupsView.Row row, long nowMillis) {
-        text.setText(VisibleText.line(GroupAdvice.text(row, nowMillis)));
+        show(row, "", nowMillis);
+    }
+
+    /// @param evidence a sentence that precedes the advice; may be empty
+    void show(GroupsView.Row row, String evidence, long nowMillis) {
+        text.setText(VisibleText.line((evidence + " " + GroupAdvice.text(row, nowMillis)).strip()));
         station = row.station();
         String member = Objects.requireNonNullElse(row.diagnosis().member(), "");
         connection.setVisible(!member.isEmpty() && desk.session().rights().manages());

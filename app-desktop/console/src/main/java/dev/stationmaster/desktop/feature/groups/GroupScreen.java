@@ -17,12 +17,14 @@ import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.i18n.ClientText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupWords;
+import dev.stationmaster.desktop.i18n.KeyOrderText;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
+import dev.stationmaster.gateway.contract.BlockedKeys;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import java.time.Clock;
@@ -55,6 +57,8 @@ import org.jspecify.annotations.Nullable;
 /// One consumer group: its lag in messages and in time, its place in each partition, its members, the messages
 /// that are out, and the way to put it elsewhere.
 public final class GroupScreen implements Screen {
+    private static final int KEYS_TAB = 2;
+
     private final Desk desk;
     private final GroupModel model;
     private final Clock clock;
@@ -68,6 +72,9 @@ public final class GroupScreen implements Screen {
     private final TableView<GroupView.InHand> inHand = Tables.table("group-in-hand");
     private final Label damage = Labels.paragraph("", "strip", "strip-bad");
     private final Label filters = Labels.text("", "key-value");
+    private final DeliveryBar delivery;
+    private final BlockedKeysTable blockedKeys;
+    private final TabStrip tabs;
     private final ResetPane reset;
     private final LedgerPane ledger;
     private final HBox columns;
@@ -77,6 +84,8 @@ public final class GroupScreen implements Screen {
     private final ObjectProperty<Deed> ordering = new SimpleObjectProperty<>();
     private final Button pause;
     private final Button strict;
+    private final HBox strictLink;
+    private boolean hasShownKeyBlock;
 
     /// @deprecated offers no *Keep longer*; use the constructor with `keepLonger`
     @Deprecated
@@ -123,13 +132,19 @@ public final class GroupScreen implements Screen {
         advice.managedProperty().bind(advice.visibleProperty());
         tables();
         StackPane body = new StackPane();
-        TabStrip tabs = new TabStrip(body);
+        tabs = new TabStrip(body);
+        blockedKeys = new BlockedKeysTable(desk, model.station(), clock);
+        delivery = new DeliveryBar(desk, life, model);
         tabs.add("tab-members", t("group.members"), members);
         tabs.add("tab-in-hand", t("group.in.hand"), inHand);
+        tabs.add("tab-blocked-keys", t("keys.title"), blockedKeys.node());
+        tabs.setShown(KEYS_TAB, false);
         tabs.select(0);
-        StackPane.setAlignment(strict, Pos.CENTER_RIGHT);
-        StackPane.setMargin(strict, new Insets(0, 12, 0, 0));
-        Card readers = new Card(new StackPane(tabs, strict)).with(body);
+        strictLink = new HBox(strict);
+        strictLink.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
+        StackPane.setAlignment(strictLink, Pos.CENTER_RIGHT);
+        StackPane.setMargin(strictLink, new Insets(0, 12, 0, 0));
+        Card readers = new Card(new StackPane(tabs, strictLink)).with(body);
         Card places = new Card().with(partitions);
         VBox left = new VBox(12, chart, places, readers);
         VBox.setVgrow(chart, Priority.ALWAYS);
@@ -154,7 +169,7 @@ public final class GroupScreen implements Screen {
         filters.setId("group-filters");
         filters.visibleProperty().bind(filters.textProperty().isNotEmpty());
         filters.managedProperty().bind(filters.visibleProperty());
-        root = new VBox(12, head, filters, damage, advice, states);
+        root = new VBox(12, head, delivery, filters, damage, advice, states);
         root.setId("screen-group");
         life.follow(model.wishProperty(), this::showReset);
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
@@ -172,7 +187,7 @@ public final class GroupScreen implements Screen {
 
     @Override
     public List<Deed> deeds() {
-        return Stream.of(pausing.get(), ordering.get(), removing.get())
+        return Stream.of(pausing.get(), ordering.get(), delivery.deed(), removing.get())
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -340,7 +355,21 @@ public final class GroupScreen implements Screen {
         Tables.update(members, view.members(), GroupView.Member::names);
         Tables.update(inHand, view.inHand(), message -> message.partition() + "/" + message.sequence());
         hasAdvice.set(isTrouble && view.missing().isEmpty());
-        advice.show(row, clock.millis());
+        advice.show(row, KeyOrderText.culprit(view), clock.millis());
         charts.refresh(row);
+        delivery.show(view);
+        showBlockedKeys(view);
+    }
+
+    /// Their tab takes the place of the link to strict order, and is selected once when a key is the cause of the lag.
+    private void showBlockedKeys(GroupView view) {
+        BlockedKeys keys = view.blockedKeys();
+        tabs.setShown(KEYS_TAB, keys != null);
+        strictLink.setVisible(keys == null);
+        blockedKeys.show(keys == null ? List.of() : keys.blocked());
+        if (keys != null && view.summary().diagnosis().keyBlock() != null && !hasShownKeyBlock) {
+            hasShownKeyBlock = true;
+            tabs.select(KEYS_TAB);
+        }
     }
 }

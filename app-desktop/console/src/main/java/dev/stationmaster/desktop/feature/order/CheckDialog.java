@@ -33,6 +33,7 @@ final class CheckDialog {
     private final TextField keys;
     private final TextField members;
     private final CheckBox strict = new CheckBox(t("check.strict"));
+    private final CheckBox byKey = new CheckBox(t("check.by-key"));
     private final CheckBox kill = new CheckBox(t("check.kill"));
     private final Label problem = Labels.paragraph("", "tone-text-bad", "key-value");
 
@@ -44,6 +45,10 @@ final class CheckDialog {
         members = field("members", initial.members());
         strict.setId("check-strict");
         strict.setSelected(initial.isStrict());
+        byKey.setId("check-by-key");
+        byKey.setSelected(initial.isOrderedByKey());
+        strict.setOnAction(_ -> byKey.setSelected(false));
+        byKey.setOnAction(_ -> strict.setSelected(false));
         kill.setId("check-kill");
         kill.setDisable(nodes < FAILOVER_NODES_MIN);
         problem.setId("check-problem");
@@ -74,12 +79,14 @@ final class CheckDialog {
                         keys.textProperty(),
                         members.textProperty(),
                         strict.selectedProperty(),
+                        byKey.selectedProperty(),
                         kill.selectedProperty()));
         VBox body = new VBox(
                 12,
                 Labels.paragraph(t("check.intro"), "muted"),
                 new HBox(10, labeled(messages), labeled(partitions), labeled(keys), labeled(members)),
                 strict,
+                byKey,
                 new VBox(
                         4,
                         kill,
@@ -95,13 +102,14 @@ final class CheckDialog {
 
     /// @throws InvalidInputException naming the field, its value and the range
     private Shape shape() {
-        return new Shape(
+        Shape shape = new Shape(
                 number(messages, 1, Shape.MESSAGES_MAX),
                 number(partitions, 1, Shape.PARTITIONS_MAX),
                 number(keys, 0, Shape.KEYS_MAX),
                 number(members, 1, Shape.MEMBERS_MAX),
                 strict.isSelected(),
                 kill.isSelected());
+        return byKey.isSelected() ? shape.withOrderByKey() : shape;
     }
 
     private static int number(TextField field, int min, int max) {
@@ -129,6 +137,9 @@ final class CheckDialog {
         }
         if (shape.isStrict()) {
             options.add("--strict-order");
+        }
+        if (shape.isOrderedByKey()) {
+            options.add("--order-by-key");
         }
         if (shape.killsLeader()) {
             options.add("--kill-leader");

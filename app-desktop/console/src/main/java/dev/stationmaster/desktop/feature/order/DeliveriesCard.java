@@ -20,6 +20,7 @@ import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.OrderView;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import javafx.scene.control.Button;
@@ -48,8 +49,10 @@ final class DeliveriesCard {
     private final ComboBox<String> keyField = new ComboBox<>();
     private final Label title = Labels.text("", "card-title");
     private final Card card;
+    private boolean isUpdatingKeys;
 
-    /// @param onShown gets each view that is drawn, with the order within its keys if the lanes are by key
+    /// @param onShown gets each view that is drawn, with the order within its keys if the lanes are by a key that
+    ///     the group is not ordered by
     DeliveriesCard(Desk desk, Lifetime life, OrderModel model, BiConsumer<OrderView, Optional<KeyOrder>> onShown) {
         this.model = model;
         this.onShown = onShown;
@@ -64,7 +67,7 @@ final class DeliveriesCard {
                 this::onViewChanged);
         keyField.setId("order-key-field");
         keyField.setAccessibleText(t("order.key.field"));
-        keyField.setPromptText(t("order.key.none"));
+
         keyField.setConverter(Labels.choices(VisibleText::line));
         keyField.setTooltip(new Tooltip(t("order.key.field")));
         keyField.setPrefWidth(KEY_FIELD_WIDTH);
@@ -84,7 +87,7 @@ final class DeliveriesCard {
             show();
         });
         life.follow(keyField.valueProperty(), field -> {
-            if (field != null && !field.equals(model.keyField())) {
+            if (!isUpdatingKeys && field != null && !field.equals(model.keyField())) {
                 model.selectKeyField(field);
             }
         });
@@ -92,6 +95,11 @@ final class DeliveriesCard {
 
     Card node() {
         return card;
+    }
+
+    void showByKey() {
+        grouping.setValue(Grouping.KEY);
+        keyField.requestFocus();
     }
 
     boolean escape() {
@@ -173,19 +181,22 @@ final class DeliveriesCard {
         if (snapshot == null || view == null) {
             return;
         }
-        if (!keyField.getItems().equals(snapshot.keys().fields())) {
-            keyField.getItems().setAll(snapshot.keys().fields());
+        if (!keyField.getItems().equals(model.keyFields()) || !model.keyField().equals(keyField.getValue())) {
+            isUpdatingKeys = true;
+            keyField.getItems().setAll(model.keyFields());
             keyField.setValue(model.keyField());
+            isUpdatingKeys = false;
         }
-        Optional<KeyOrder> byKey = grouping.getValue() == Grouping.KEY
-                ? Optional.of(KeyOrder.of(view, snapshot.keys().values(), model.untilMillis()))
+        Map<MessagePlace, String> keys = MessageKeys.of(view);
+        Optional<KeyOrder> byKey = grouping.getValue() == Grouping.KEY && !isCheckedByGateway(view)
+                ? Optional.of(KeyOrder.of(view, keys, model.untilMillis()))
                 : Optional.empty();
         OrderLanes arranged =
                 new OrderLanes(view, byKey.map(KeyOrder::findings).orElse(view.findings()), model.untilMillis());
         List<Lane> lanes = switch (grouping.getValue()) {
             case PARTITION -> arranged.byPartition();
             case MEMBER -> arranged.byMember();
-            case KEY -> arranged.byKey(snapshot.keys().values());
+            case KEY -> arranged.byKey(keys);
         };
         int colorIndex = (int) view.otherGroups().stream()
                 .filter(other -> other.compareTo(snapshot.group()) < 0)
@@ -198,5 +209,11 @@ final class DeliveriesCard {
                 view.guarantee() == Guarantee.BROKEN);
         updatePause();
         onShown.accept(view, byKey);
+    }
+
+    private static boolean isCheckedByGateway(OrderView view) {
+        return view.keyGuarantee() != null
+                && view.keys() != null
+                && view.keyGuarantee().orderBy().equals(view.keys().source());
     }
 }

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.feature.order;
 
 import dev.stationmaster.desktop.masking.FieldMask;
 import dev.stationmaster.gateway.OrderJudge;
+import dev.stationmaster.gateway.contract.KeyGuarantee;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderFinding.Kind;
@@ -35,11 +36,14 @@ record KeyOrder(List<OrderFinding> findings, int keys, int deliveries, int unche
         Map<String, Integer> firstPartition = new HashMap<>();
         int deliveries = 0;
         int unchecked = 0;
+        // Order by another key delivers first deliveries out of order, which would look like resets.
+        KeyGuarantee ordered = view.keyGuarantee();
+        long sinceMillis = ordered == null ? 0 : ordered.sinceMillis();
         for (OrderView.Lane lane : view.lanes()) {
             int partition = lane.partition();
             Map<String, List<Mark>> byKey = new LinkedHashMap<>();
             for (Mark mark : lane.marks()) {
-                if (untilMillis != 0 && mark.atMillis() > untilMillis) {
+                if ((untilMillis != 0 && mark.atMillis() > untilMillis) || mark.atMillis() < sinceMillis) {
                     continue;
                 }
                 String key = keys.getOrDefault(new MessagePlace(partition, mark.sequence()), "");
@@ -55,7 +59,8 @@ record KeyOrder(List<OrderFinding> findings, int keys, int deliveries, int unche
                 if (other != null) {
                     findings.add(inTwoPartitions(key, partition, marks.getFirst(), other));
                 }
-                splitAtResets(marks).forEach(run -> findings.addAll(check(key, partition, run)));
+                (ordered == null ? splitAtResets(marks) : List.of(marks))
+                        .forEach(run -> findings.addAll(check(key, partition, run)));
             });
         }
         view.findings().stream()

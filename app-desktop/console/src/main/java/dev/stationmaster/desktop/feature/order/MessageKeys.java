@@ -2,10 +2,16 @@ package dev.stationmaster.desktop.feature.order;
 
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.MessageQuery;
+import dev.stationmaster.engine.contract.filter.FieldPath;
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.message.DeliveryPolicy;
+import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.message.OrderKey;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.OrderView;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,72 +19,57 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamContext;
 
-/// The keys of delivered messages. Clients do not send the partition key, so a JSON field or a header stands for it.
+/// The keys that the lanes offer. The gateway reads their values, as the leaders do for order by key.
 ///
-/// @param field such as `customer.id` or `header.region`; `""` if the messages have none
+/// @param field the selected one, written as an [OrderKey]; `""` until there is one
 /// @param fields that the station's newest messages have, the most likely key first
-/// @param values `""` for a message that lacks the field or was deleted
-record MessageKeys(String field, List<String> fields, Map<MessagePlace, String> values) {
-    static final MessageKeys NONE = new MessageKeys("", List.of(), Map.of());
+record MessageKeys(String field, List<String> fields) {
+    static final MessageKeys NONE = new MessageKeys("", List.of());
 
-    private static final int PAGE_MESSAGES = 1_000;
-    private static final int PAGES_MAX = 3;
+    private static final String OWN_KEY = "key";
+    private static final String SUBJECT = "subject";
     private static final int FIELDS_MAX = 50;
-    private static final int VALUE_CHARS_MAX = 200;
 
     MessageKeys withField(String other) {
-        return new MessageKeys(other, fields, Map.of());
+        return new MessageKeys(other, fields);
     }
 
-    /// Reads the keys that are missing for the marks of `view`, a few pages for each partition. Blocks.
-    MessageKeys load(ConsoleLink link, String station, OrderView view) {
+    /// Reads the station's newest messages, unless they have already given some fields. Blocks.
+    MessageKeys load(ConsoleLink link, String station) {
         List<String> known = fields.isEmpty()
                 ? rank(link.messages(station, MessageQuery.NEWEST).messages())
                 : fields;
-        if (known.isEmpty()) {
-            return NONE;
-        }
-        MessageKeys next = new MessageKeys(field.isEmpty() ? known.getFirst() : field, known, new HashMap<>());
-        for (OrderView.Lane lane : view.lanes()) {
-            TreeSet<Long> missing = new TreeSet<>();
-            for (OrderView.Mark mark : lane.marks()) {
-                MessagePlace place = new MessagePlace(lane.partition(), mark.sequence());
-                String value = values.get(place);
-                if (value == null) {
-                    missing.add(mark.sequence());
-                } else {
-                    next.values.put(place, value);
-                }
-            }
-            for (int page = 0; page < PAGES_MAX && !missing.isEmpty(); page++) {
-                next.readPage(link, station, lane.partition(), missing);
-            }
-        }
-        return next;
+        return new MessageKeys(field.isEmpty() ? known.stream().findFirst().orElse("") : field, known);
     }
 
-    private void readPage(ConsoleLink link, String station, int partition, TreeSet<Long> missing) {
-        long first = missing.first();
-        int limit = (int) (missing.headSet(first + PAGE_MESSAGES).last() - first + 1);
-        List<MessagesView.Message> messages = link.messages(station, new MessageQuery(partition, "seq:" + first, limit))
-                .messages();
-        for (MessagesView.Message message : messages) {
-            if (missing.remove(message.sequence())) {
-                values.put(
-                        new MessagePlace(partition, message.sequence()),
-                        fieldsOf(message).getOrDefault(field, ""));
+    /// The selected key, or the message's own if there are no fields.
+    String effectiveField() {
+        return field.isEmpty() ? OWN_KEY : field;
+    }
+
+    List<String> choices() {
+        return Stream.concat(fields.stream(), Stream.of(OWN_KEY, SUBJECT, effectiveField()))
+                .distinct()
+                .toList();
+    }
+
+    /// The keys of the marks: `""` for a message without one. A message that was not read is absent.
+    static Map<MessagePlace, String> of(OrderView view) {
+        Map<MessagePlace, String> values = new HashMap<>();
+        for (OrderView.Lane lane : view.lanes()) {
+            for (OrderView.Mark mark : lane.marks()) {
+                if (mark.key() != null) {
+                    values.put(new MessagePlace(lane.partition(), mark.sequence()), mark.key());
+                }
             }
         }
-        Set<Long> deleted = messages.isEmpty()
-                ? missing
-                : missing.headSet(messages.getLast().sequence());
-        deleted.forEach(sequence -> values.put(new MessagePlace(partition, sequence), ""));
-        deleted.clear();
+        return values;
     }
 
     /// A likely key has several values that repeat, each in one partition only.
@@ -101,9 +92,18 @@ record MessageKeys(String field, List<String> fields, Map<MessagePlace, String> 
                 .toList();
     }
 
-    /// The scalar JSON fields outside arrays, then the headers.
+    /// The message's own key and subject, its scalar JSON fields outside arrays, then its headers.
     private static Map<String, String> fieldsOf(MessagesView.Message message) {
         Map<String, String> found = new LinkedHashMap<>();
+        byte[] headers = HeaderBlock.of(message.headers().stream()
+                .map(header -> new HeaderBlock.Header(header.name(), header.value()))
+                .toList());
+        for (String source : List.of(OWN_KEY, SUBJECT)) {
+            String value = OrderKey.parse(source).of(message.subject(), headers, new byte[0]);
+            if (!value.isEmpty()) {
+                found.put(source, value);
+            }
+        }
         try (JsonParser parser = Json.mapper().createParser(message.readable())) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (token == JsonToken.START_ARRAY) {
@@ -111,18 +111,31 @@ record MessageKeys(String field, List<String> fields, Map<MessagePlace, String> 
                 } else if (token.isScalarValue()
                         && token != JsonToken.VALUE_NULL
                         && parser.streamReadContext().inObject()) {
-                    String pointer = parser.streamReadContext().pathAsPointer().toString();
-                    found.put(pointer.substring(1).replace('/', '.'), shorten(parser.getString()));
+                    offer(found, pathOf(parser.streamReadContext()), parser.getString());
                 }
             }
         } catch (JacksonException _) {
             // The payload is not JSON, or only its head was read: the fields before the error still count.
         }
-        message.headers().forEach(header -> found.putIfAbsent("header." + header.name(), shorten(header.value())));
+        message.headers().forEach(header -> offer(found, "headers." + header.name(), header.value()));
         return found;
     }
 
-    private static String shorten(String value) {
-        return value.length() <= VALUE_CHARS_MAX ? value : value.substring(0, VALUE_CHARS_MAX) + "…";
+    /// With `body.` before a name that would mean something else.
+    private static String pathOf(TokenStreamContext field) {
+        List<String> steps = new ArrayList<>();
+        for (TokenStreamContext at = field; at.inObject(); at = at.getParent()) {
+            steps.addFirst(at.currentName());
+        }
+        String path = new FieldPath(steps).toString();
+        return List.of(OWN_KEY, SUBJECT, "topic", DeliveryPolicy.OFF).contains(path) ? "body." + path : path;
+    }
+
+    private static void offer(Map<String, String> found, String source, String value) {
+        try {
+            found.putIfAbsent(OrderKey.parse(source).toString(), value);
+        } catch (InvalidInputException _) {
+            // A group cannot be ordered by a name like this.
+        }
     }
 }

@@ -5,9 +5,11 @@ import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.TaskRunner;
+import dev.stationmaster.gateway.contract.KeyGuarantee;
 import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ final class OrderModel extends LiveModel<OrderModel.Snapshot> {
     private int marks = OrderView.MARKS_DEFAULT;
     private long untilMillis;
     private boolean needsKeys;
+    private String orderedBy = "";
     private MessageKeys keys = MessageKeys.NONE;
 
     /// @param group `""` for the station's first
@@ -47,6 +50,7 @@ final class OrderModel extends LiveModel<OrderModel.Snapshot> {
         group = name;
         marks = OrderView.MARKS_DEFAULT;
         untilMillis = 0;
+        orderedBy = "";
         restart();
     }
 
@@ -91,7 +95,11 @@ final class OrderModel extends LiveModel<OrderModel.Snapshot> {
     }
 
     String keyField() {
-        return keys.field();
+        return keys.effectiveField();
+    }
+
+    List<String> keyFields() {
+        return keys.choices();
     }
 
     @Override
@@ -111,8 +119,9 @@ final class OrderModel extends LiveModel<OrderModel.Snapshot> {
             if (name.isEmpty()) {
                 return new Snapshot("", null, known);
             }
-            OrderView view = cluster.order(station, name.get(), limit, until);
-            return new Snapshot(name.get(), view, loadsKeys ? known.load(cluster, station, view) : known);
+            MessageKeys loaded = loadsKeys ? known.load(cluster, station) : known;
+            OrderView view = cluster.order(station, name.get(), limit, until, loadsKeys ? loaded.effectiveField() : "");
+            return new Snapshot(name.get(), view, loaded);
         };
     }
 
@@ -123,6 +132,15 @@ final class OrderModel extends LiveModel<OrderModel.Snapshot> {
         if (keys.field().isEmpty() || keys.field().equals(answer.keys().field())) {
             keys = answer.keys();
         }
+        // The lanes begin with the key that the group is ordered by.
+        String current = Optional.ofNullable(answer.view())
+                .map(OrderView::keyGuarantee)
+                .map(KeyGuarantee::orderBy)
+                .orElse("");
+        if (!current.isEmpty() && !current.equals(orderedBy)) {
+            keys = keys.withField(current);
+        }
+        orderedBy = current;
         return answer;
     }
 

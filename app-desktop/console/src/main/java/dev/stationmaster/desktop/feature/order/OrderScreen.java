@@ -16,7 +16,6 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.TabScreen;
 import dev.stationmaster.desktop.traffic.OrderCheck;
-import dev.stationmaster.gateway.contract.Guarantee;
 import dev.stationmaster.gateway.contract.OrderView;
 import java.time.Clock;
 import java.util.List;
@@ -47,10 +46,11 @@ final class OrderScreen implements TabScreen {
     private final Label found = Labels.text("", "muted");
     private final Label claim = Labels.paragraph("");
     private final Label evidence = Labels.text("", "faint");
-    private final Label advice = Labels.paragraph("", "muted");
+
     private final Label across = Labels.pill("", "accent");
     private final Label acrossText = Labels.paragraph("", "muted");
     private final DeliveriesCard deliveries;
+    private final OrderByKeyCard orderByKey;
     private final ComboBox<String> groups = new ComboBox<>();
     private final Deed check;
     private final HBox tools;
@@ -71,6 +71,7 @@ final class OrderScreen implements TabScreen {
         this.placeOf = placeOf;
         this.clock = clock;
         findings = new FindingsCard(desk, life, model.station());
+        orderByKey = new OrderByKeyCard(desk, life, model, this::showLanesByKey);
         deliveries = new DeliveriesCard(desk, life, model, this::showOrder);
         check = Deed.of(Action.ORDER_CHECK, List.of(), () -> new CheckDialog(desk, nodes.getAsInt(), shape()).show());
         groups.setId("order-group");
@@ -103,6 +104,10 @@ final class OrderScreen implements TabScreen {
         life.follow(groups.valueProperty(), this::onGroupSelected);
     }
 
+    private void showLanesByKey() {
+        deliveries.showByKey();
+    }
+
     private void onGroupSelected(@Nullable String name) {
         if (name != null && !name.equals(model.group())) {
             deliveries.reset();
@@ -114,13 +119,14 @@ final class OrderScreen implements TabScreen {
     /// A check that resembles this group.
     private OrderCheck.Shape shape() {
         OrderView view = model.state().best().map(OrderModel.Snapshot::view).orElse(null);
-        return new OrderCheck.Shape(
+        OrderCheck.Shape shape = new OrderCheck.Shape(
                 CHECK_MESSAGES,
                 view == null ? 1 : Math.clamp(view.lanes().size(), 1, OrderCheck.Shape.PARTITIONS_MAX),
                 0,
                 view == null ? 1 : Math.clamp(view.members(), 1, OrderCheck.Shape.MEMBERS_MAX),
                 view != null && view.maxAckPending() == 1,
                 false);
+        return view != null && view.keyGuarantee() != null ? shape.withOrderByKey() : shape;
     }
 
     @Override
@@ -130,7 +136,8 @@ final class OrderScreen implements TabScreen {
 
     @Override
     public List<Deed> deeds() {
-        return List.of(check);
+        return Stream.concat(Stream.of(check), Stream.ofNullable(orderByKey.deed()))
+                .toList();
     }
 
     @Override
@@ -150,18 +157,11 @@ final class OrderScreen implements TabScreen {
 
     private HBox cards() {
         badge.setId("order-badge");
-        Button openGroup = Labels.button(
-                "act-open-group",
-                t("order.open.group"),
-                () -> desk.navigator().go(new Place.Group(model.station(), model.group())),
-                "link");
+        across.setId("order-across");
         HBox row = new HBox(
                 12,
                 card(350, Labels.row(10, badge, found), claim, evidence),
-                card(
-                        400,
-                        Labels.row(10, Labels.text(t("order.strict.how"), "strong"), Labels.spring(), openGroup),
-                        advice),
+                card(400, orderByKey.lines()),
                 card(280, across, acrossText));
         row.setMinHeight(Region.USE_PREF_SIZE);
         return row;
@@ -187,10 +187,17 @@ final class OrderScreen implements TabScreen {
         claim.setText(verdict.claim());
         evidence.setText(verdict.evidence());
         findings.show(byKey.map(KeyOrder::findings).orElse(view.findings()));
+        orderByKey.show(view, byKey.isPresent());
     }
 
-    private void show(OrderView view) {
-        advice.setText(t(view.guarantee() == Guarantee.STRICT ? "order.strict.is" : "order.strict.advice"));
+    private void showScope(OrderView view) {
+        int spreadKeys = view.keys() == null ? 0 : view.keys().inSeveralPartitions();
+        across.getStyleClass().setAll("label", "pill", spreadKeys > 0 ? "pill-warn" : "pill-accent");
+        if (spreadKeys > 0) {
+            across.setText(t("order.across.keys"));
+            acrossText.setText(t("order.across.keys.text", spreadKeys));
+            return;
+        }
         boolean isShared = !view.otherGroups().isEmpty();
         boolean isSpread = view.lanes().size() > 1;
         across.setText(
@@ -199,6 +206,10 @@ final class OrderScreen implements TabScreen {
                 isShared
                         ? t("order.across.groups.text", String.join(", ", view.otherGroups()))
                         : t(isSpread ? "order.across.partitions.text" : "order.across.none.text"));
+    }
+
+    private void show(OrderView view) {
+        showScope(view);
         List<String> names = Stream.concat(Stream.of(model.group()), view.otherGroups().stream())
                 .sorted()
                 .toList();

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.order;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.gateway.contract.KeyGuarantee;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderView;
 import java.util.Map;
@@ -13,6 +14,9 @@ import java.util.Map;
 /// @param findings without expected gaps
 record Verdict(String badge, String tone, long findings, String claim, String evidence) {
     static Verdict of(OrderView view, long nowMillis) {
+        if (view.keyGuarantee() != null && view.recording() != OrderView.Recording.OFF) {
+            return of(view, view.keyGuarantee());
+        }
         String word = FindingsCard.word(view.guarantee());
         String tone = switch (view.guarantee()) {
             case STRICT -> "ok";
@@ -36,6 +40,33 @@ record Verdict(String badge, String tone, long findings, String claim, String ev
                                 "order.evidence",
                                 Figures.count(view.deliveries()),
                                 Figures.span(nowMillis - view.sinceMillis())));
+    }
+
+    private static Verdict of(OrderView view, KeyGuarantee keys) {
+        long findings =
+                view.counts().values().stream().mapToLong(Long::longValue).sum();
+        String checked = Figures.count(view.deliveries());
+        String evidence = keys.unchecked() == 0
+                ? t("order.keys.evidence", checked)
+                : t("order.keys.evidence.some", checked, Figures.count(view.deliveries() + keys.unchecked()));
+        return switch (keys.result()) {
+            case KeyGuarantee.IN_ORDER ->
+                new Verdict(
+                        t("order.by-key.badge"),
+                        keys.inSeveralPartitions() > 0 ? "warn" : "ok",
+                        findings,
+                        t("order.by-key.claim", keys.keys()),
+                        evidence);
+            case KeyGuarantee.BROKEN ->
+                new Verdict(t("order.badge.broken"), "bad", findings, t("order.claim.broken"), evidence);
+            default ->
+                new Verdict(
+                        t("order.badge.unknown"),
+                        "plain",
+                        findings,
+                        t(keys.unchecked() > 0 ? "order.by-key.claim.unread" : "order.claim.unknown"),
+                        evidence);
+        };
     }
 
     static Verdict of(KeyOrder order) {

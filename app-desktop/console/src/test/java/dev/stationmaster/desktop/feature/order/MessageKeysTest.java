@@ -24,12 +24,12 @@ class MessageKeysTest {
                         "{\"id\":%d,\"region\":%d,\"items\":[{\"n\":1}],\"customer\":{\"id\":%d}}"
                                 .formatted(i, i % 2, i % 6)))
                 .toList();
-        assertThat(MessageKeys.rank(sample)).containsExactly("customer.id", "region", "id", "header.source");
+        assertThat(MessageKeys.rank(sample)).containsExactly("customer.id", "region", "id", "headers.source");
     }
 
     @Test
     void aTruncatedOrBinaryPayloadKeepsWhatCanBeRead() {
         assertThat(MessageKeys.rank(List.of(message(1, "{\"a\":1,\"b\":\"cut"), message(1, "plain text"))))
-                .containsExactlyInAnyOrder("a", "header.source");
+                .containsExactlyInAnyOrder("a", "headers.source");
     }
 }

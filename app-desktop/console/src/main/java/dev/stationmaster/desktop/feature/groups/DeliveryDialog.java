@@ -1,0 +1,161 @@
+package dev.stationmaster.desktop.feature.groups;
+
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.desktop.action.Action;
+import dev.stationmaster.desktop.action.Deed;
+import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.VisibleText;
+import dev.stationmaster.desktop.link.ConsoleLink;
+import dev.stationmaster.desktop.live.LiveModel;
+import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.task.Problem;
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.message.DeliveryPolicy;
+import dev.stationmaster.engine.message.OrderKey;
+import dev.stationmaster.gateway.contract.DeliverySettings;
+import dev.stationmaster.gateway.contract.GroupChange;
+import dev.stationmaster.gateway.contract.GroupsView;
+import java.util.List;
+import java.util.Map;
+import javafx.beans.binding.Bindings;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.VBox;
+
+/// Edits the order by key and the retry backoff of a consumer group.
+final class DeliveryDialog {
+    private static final double WIDTH = 540;
+
+    private final Desk desk;
+    private final LiveModel<?> model;
+    private final GroupsView.Row row;
+    private final TextField orderBy;
+    private final TextField backoff;
+    private final CheckBox waits = new CheckBox(t("delivery.wait"));
+    private final Label problem = Labels.paragraph("", "tone-text-bad", "key-value");
+    private final VBox body;
+
+    /// @param model shows the group, and is refreshed after the change
+    DeliveryDialog(Desk desk, LiveModel<?> model, GroupsView.Row row, DeliverySettings current, boolean isStrict) {
+        this.desk = desk;
+        this.model = model;
+        this.row = row;
+        orderBy = field("order-by", current.hasOrderKey() ? current.orderBy() : "");
+        backoff = field("retry-backoff", current.hasRetryBackoff() ? current.retryBackoff() : "");
+        waits.setId("delivery-wait");
+        waits.setWrapText(true);
+        waits.setSelected(current.waitsForDeadLetters());
+        waits.disableProperty().bind(orderBy.textProperty().isEmpty());
+        problem.setId("delivery-problem");
+        problem.managedProperty().bind(problem.textProperty().isNotEmpty());
+
+        Label command = Labels.paragraph("", "mono", "tone-text-accent");
+        command.setId("delivery-command");
+        command.textProperty()
+                .bind(Bindings.createStringBinding(
+                        this::command, orderBy.textProperty(), backoff.textProperty(), waits.selectedProperty()));
+        VBox order = labeled(orderBy, "delivery.order-by.hint");
+        if (isStrict) {
+            order.getChildren().add(Labels.paragraph(t("delivery.replaces-strict"), "tone-text-warn", "key-value"));
+        }
+        VBox failures = new VBox(4, waits);
+        if (!current.keepsDeadLetters()) {
+            failures.getChildren().add(Labels.paragraph(t("delivery.no-dead-letters"), "tone-text-warn", "key-value"));
+        }
+        body = new VBox(12, order, failures, labeled(backoff, "delivery.retry-backoff.hint"), command, problem);
+        body.setPrefWidth(WIDTH);
+    }
+
+    private static TextField field(String name, String value) {
+        TextField field = new TextField(value);
+        field.setId("delivery-" + name);
+        field.setAccessibleText(t("delivery." + name));
+        field.setPromptText(DeliveryPolicy.OFF);
+        return field;
+    }
+
+    private static VBox labeled(TextField field, String hintKey) {
+        Label label = Labels.text(field.getAccessibleText(), "strong");
+        label.setLabelFor(field);
+        return new VBox(4, label, field, Labels.paragraph(t(hintKey), "key-value"));
+    }
+
+    void show() {
+        Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
+        Button save = Labels.button("dialog-act", t("delivery.save"), this::save, "main");
+        save.setDefaultButton(true);
+        desk.dialogs().show(t("delivery.title", row.group()), body, orderBy, cancel, save);
+    }
+
+    /// All settings, so that saving also repairs partitions that differ.
+    ///
+    /// @throws InvalidInputException if one is invalid
+    private GroupChange change() {
+        DeliveryPolicy typed = DeliveryPolicy.parse(
+                Map.of(DeliveryPolicy.ORDER_BY, orderBy.getText(), DeliveryPolicy.RETRY_BACKOFF, backoff.getText()));
+        return GroupChange.builder()
+                .orderBy(typed.orderBy().map(OrderKey::toString).orElse(DeliveryPolicy.OFF))
+                .onDeadLetter(
+                        waits.isSelected() && typed.orderBy().isPresent()
+                                ? DeliveryPolicy.WAIT
+                                : DeliveryPolicy.CONTINUE)
+                .retryBackoff(DeliveryPolicy.formatBackoff(typed.retryBackoff()))
+                .build();
+    }
+
+    private String command() {
+        try {
+            GroupChange change = change();
+            List<String> arguments = List.of(
+                    row.station(),
+                    row.group(),
+                    "--order-by=" + change.orderBy(),
+                    "--on-dead-letter=" + change.onDeadLetter(),
+                    "--retry-backoff=" + change.retryBackoff());
+            return desk.actions()
+                    .command(Deed.of(Action.GROUP_DELIVERY, arguments, () -> {}))
+                    .orElse("");
+        } catch (InvalidInputException _) {
+            return "";
+        }
+    }
+
+    private void save() {
+        GroupChange change;
+        try {
+            change = change();
+        } catch (InvalidInputException invalid) {
+            problem.setText(VisibleText.line(String.valueOf(invalid.getMessage())));
+            return;
+        }
+        ConsoleLink link = desk.session().link();
+        model.once(
+                Action.GROUP_DELIVERY.id(),
+                _ -> {
+                    link.changeGroup(row.station(), row.group(), change);
+                    return t("delivery.saved", row.group());
+                },
+                done -> {
+                    if (isOpen()) {
+                        desk.dialogs().close();
+                    }
+                    desk.notices().done(done);
+                },
+                this::failed);
+    }
+
+    private boolean isOpen() {
+        return body.getScene() != null;
+    }
+
+    private void failed(Exception failure) {
+        if (isOpen()) {
+            problem.setText(VisibleText.line(Problem.of(failure).message()));
+        } else {
+            desk.notices().failed(failure);
+        }
+    }
+}
