@@ -135,7 +135,9 @@ public final class GroupsQuery {
                         group.isPartial())
                 .toBuilder()
                         .delivery(DeliverySettings.of(
-                                group.policy(), station.facts().dlsPoison(), group.differingPartitions()))
+                                group.policy(),
+                                station.facts().dlsPoison() || group.streamKeepsDeadLetters(),
+                                group.differingPartitions()))
                         .build();
     }
 

@@ -89,6 +89,11 @@ public record GroupFigures(String name, List<OnPartition> partitions, boolean is
         return reference().policy();
     }
 
+    /// Whether it reads a NATS stream that keeps dead letters.
+    public boolean streamKeepsDeadLetters() {
+        return partitions.getFirst().consumer().streamKeepsDeadLetters();
+    }
+
     /// The partitions whose policy or strict order is not the group's.
     public List<Integer> differingPartitions() {
         GroupStats.Consumer reference = reference();

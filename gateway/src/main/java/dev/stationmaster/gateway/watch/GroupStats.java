@@ -237,6 +237,10 @@ public record GroupStats(
             return Optional.ofNullable(delivery).map(DeliveryStats::keyOrder);
         }
 
+        boolean streamKeepsDeadLetters() {
+            return delivery != null && delivery.streamKeepsDeadLetters();
+        }
+
         /// Whether messages below `deliveredSeq` may never have been delivered.
         public boolean passesOver() {
             return delivery != null && delivery.passesOver();

@@ -3,13 +3,18 @@ package dev.stationmaster.desktop.preview;
 import static dev.stationmaster.desktop.preview.PreviewLink.NOW;
 import static dev.stationmaster.desktop.preview.PreviewLink.wave;
 
+import dev.stationmaster.gateway.contract.BlockedKeys;
 import dev.stationmaster.gateway.contract.CatchUp;
+import dev.stationmaster.gateway.contract.DeliverySettings;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.GroupLedger;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.Guarantee;
 import dev.stationmaster.gateway.contract.JourneyView;
+import dev.stationmaster.gateway.contract.KeyBlock;
+import dev.stationmaster.gateway.contract.KeyGuarantee;
+import dev.stationmaster.gateway.contract.KeySample;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderView;
@@ -81,24 +86,74 @@ final class PreviewGroups {
             Long dead,
             Diagnosis diagnosis) {
         return new GroupsView.Row(
-                station,
-                group,
-                members,
-                lag,
-                lag - lag / 4,
-                lag / 4,
-                oldest == 0 ? null : oldest,
-                trend,
-                caughtUp,
-                620.0,
-                620.0,
-                dead,
-                diagnosis,
-                wave(60, lag, lag / 8.0, lag + 1),
-                caughtUp != null
-                        ? CatchUp.between(caughtUp * 5 / 6, caughtUp * 5 / 4)
-                        : trend > 0 ? CatchUp.NOT_AT_THIS_RATE : CatchUp.NONE,
-                false);
+                        station,
+                        group,
+                        members,
+                        lag,
+                        lag - lag / 4,
+                        lag / 4,
+                        oldest == 0 ? null : oldest,
+                        trend,
+                        caughtUp,
+                        620.0,
+                        620.0,
+                        dead,
+                        diagnosis,
+                        wave(60, lag, lag / 8.0, lag + 1),
+                        caughtUp != null
+                                ? CatchUp.between(caughtUp * 5 / 6, caughtUp * 5 / 4)
+                                : trend > 0 ? CatchUp.NOT_AT_THIS_RATE : CatchUp.NONE,
+                        false)
+                .toBuilder()
+                        .delivery(new DeliverySettings("off", "continue", "off", true, List.of()))
+                        .build();
+    }
+
+    /// With one key that has a million messages behind it.
+    static GroupView orderedBy(GroupView view, String orderBy) {
+        GroupsView.Row row = view.summary().toBuilder()
+                .diagnosis(Diagnosis.of(Diagnosis.Kind.BEHIND)
+                        .messages(1_000_000)
+                        .withKeyBlock(new KeyBlock(KeyBlock.LOOK_AHEAD_FULL, 2, 12_377, 99_998)))
+                .delivery(new DeliverySettings(orderBy, "wait", "1s,10s,2m", true, List.of()))
+                .build();
+        List<BlockedKeys.Key> keys = List.of(
+                new BlockedKeys.Key(2, "acme", 99_998, 12_377, "retrying", 3, NOW - 4_200),
+                new BlockedKeys.Key(1, "", 4, 12_388, "dead-letter", 0, NOW - 60_000));
+        return GroupView.builder(row, view.settings())
+                .partitions(view.partitions())
+                .members(view.members())
+                .ledger(view.ledger())
+                .blockedKeys(new BlockedKeys(orderBy, 3, 100_002, 1, List.of(2), keys))
+                .build();
+    }
+
+    /// All messages have the same currency; any other key has one value in each partition.
+    ///
+    /// @param orderBy `""` unless the group is ordered by key
+    static OrderView withKeys(OrderView view, String requested, String orderBy) {
+        String source = requested.isEmpty() ? orderBy : requested;
+        if (source.isEmpty()) {
+            return view;
+        }
+        boolean isShared = source.equals("currency");
+        OrderView.Builder keyed = view.toBuilder()
+                .lanes(view.lanes().stream()
+                        .map(lane -> new OrderView.Lane(
+                                lane.partition(),
+                                lane.marks().stream()
+                                        .map(mark -> mark.toBuilder()
+                                                .key(isShared ? "EUR" : "key-" + lane.partition())
+                                                .build())
+                                        .toList(),
+                                lane.waiting()))
+                        .toList())
+                .keys(new KeySample(source, 119, isShared ? 1 : 3, 0, isShared ? 1 : 0, 3, false));
+        return orderBy.isEmpty()
+                ? keyed.build()
+                : keyed.findings(List.of())
+                        .keyGuarantee(new KeyGuarantee(orderBy, KeyGuarantee.IN_ORDER, 3, 0, 0, 0))
+                        .build();
     }
 
     static GroupView group(String group) {

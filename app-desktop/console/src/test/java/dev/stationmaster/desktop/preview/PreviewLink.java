@@ -126,6 +126,9 @@ public class PreviewLink implements ConsoleLink {
     public int nodes = 3;
     public volatile GroupsView groups = PreviewGroups.groups();
 
+    /// The key that every group is ordered by; `""` for none.
+    public volatile String orderBy = "";
+
     public volatile Supplier<AttentionView> attention = () -> PreviewAttention.NONE;
 
     /// Who is told elsewhere.
@@ -770,13 +773,20 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public GroupView group(String station, String group) {
         answer("group " + station + " " + group);
-        return PreviewGroups.group(group);
+        return orderBy.isEmpty()
+                ? PreviewGroups.group(group)
+                : PreviewGroups.orderedBy(PreviewGroups.group(group), orderBy);
     }
 
     @Override
     public OrderView order(String station, String group, int marks, long untilMillis) {
         answer("order " + station + " " + group);
         return PreviewGroups.order(isBroken);
+    }
+
+    @Override
+    public OrderView order(String station, String group, int marks, long untilMillis, String key) {
+        return PreviewGroups.withKeys(order(station, group, marks, untilMillis), key, orderBy);
     }
 
     @Override
@@ -819,6 +829,12 @@ public class PreviewLink implements ConsoleLink {
 
     @Override
     public void changeGroup(String station, String group, GroupChange change) {
+        if (change.orderBy() != null) {
+            answer("order " + group + " by " + change.orderBy() + " " + change.onDeadLetter() + " "
+                    + change.retryBackoff());
+            orderBy = change.orderBy();
+            return;
+        }
         answer("change " + group + (change.strict() == null ? " " + change.paused() : " strict " + change.strict()));
     }
 

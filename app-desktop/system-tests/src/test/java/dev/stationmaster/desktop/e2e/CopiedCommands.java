@@ -399,7 +399,7 @@ final class CopiedCommands implements AutoCloseable {
         }
         String group = link.groups().groups().stream()
                 .filter(one -> one.station().equals(station))
-                .map(one -> state(one) + ", strict "
+                .map(one -> state(one) + ", " + one.delivery() + ", strict "
                         + link.group(station, "g").settings().isStrict())
                 .findFirst()
                 .orElse("no group");

@@ -41,6 +41,16 @@ class MetricsBaselineTest {
         assertThat(cluster.run("consume", "metrics-baseline", "--group", "metrics-baseline", "--count", "1")
                         .exit())
                 .isZero();
+        assertThat(cluster.run(
+                                "group",
+                                "edit",
+                                "metrics-baseline",
+                                "--station",
+                                "metrics-baseline",
+                                "--order-by",
+                                "key")
+                        .exit())
+                .isZero();
         ConnectionFactory factory = new ConnectionFactory();
         factory.setUri("amqp://root:memphis@127.0.0.1:" + cluster.protocolPort(1, "amqp"));
         // The meters of a protocol appear at its first connection.
@@ -59,6 +69,9 @@ class MetricsBaselineTest {
                         String page = get(http, cluster.exporter());
                         assertThat(page.contains("consumer_group=\"metrics-baseline\""))
                                 .as("the consumer group is exported")
+                                .isTrue();
+                        assertThat(page.contains("memphis_cg_dead_letter_keys{"))
+                                .as("its blocked keys are exported")
                                 .isTrue();
                         assertThat(page.contains("queue=\"metrics-baseline-queue\""))
                                 .as("the queue is exported")

@@ -18,7 +18,6 @@ import dev.stationmaster.metadata.DeadLetterChoice;
 import dev.stationmaster.metadata.RowRetention;
 import dev.stationmaster.testing.IntegrationTest;
 import dev.stationmaster.testing.TestPorts;
-import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.KeyValueConfiguration;
 import io.nats.client.api.ObjectStoreConfiguration;
 import io.nats.client.api.StreamConfiguration;
@@ -154,18 +153,14 @@ class StoredKindsTest {
                                 .isPresent());
             case CONSUMER ->
                 new Sample(
-                        c -> c.nats()
-                                .jetStreamManagement()
-                                .addOrUpdateConsumer(
-                                        "Events",
-                                        ConsumerConfiguration.builder()
-                                                .durable("audit")
-                                                .build()),
-                        c -> c.hasStream("Events")
-                                && c.nats()
-                                        .jetStreamManagement()
-                                        .getConsumerNames("Events")
-                                        .contains("audit"));
+                        c -> c.apply(
+                                "{'groups': [{'station': 'orders', 'name': 'audit', 'orderBy': 'customer', 'retryBackoff': '1s,1m'}]}"),
+                        c -> c.hasStream("orders$2")
+                                && c.nats().jetStreamManagement().getConsumers("orders$2").stream()
+                                        .map(group ->
+                                                group.getConsumerConfiguration().getMetadata())
+                                        .anyMatch(metadata ->
+                                                metadata.containsValue("customer") && metadata.containsValue("1s,1m")));
             case SCHEDULE ->
                 new Sample(
                         c -> c.nats()

@@ -104,6 +104,16 @@ class ThreeNodeTest {
     @Test
     @Order(5)
     @LongRunOnly
+    void aCheckFindsEachKeyInOrderWhileTheLeaderIsKilled() {
+        Product.Result check = cluster.run(
+                "check", "--order", "--order-by-key", "--members", "4", "--messages", "4000", "--kill-leader");
+        assertThat(check.exit()).as(check.out() + check.err()).isZero();
+        assertThat(check.json().path("keysInOrder").asBoolean(false)).isTrue();
+    }
+
+    @Test
+    @Order(5)
+    @LongRunOnly
     void aCheckLosesNothingWhileTheLeaderIsKilled() {
         Product.Result check = cluster.run("check", "--order", "--members", "2", "--messages", "4000", "--kill-leader");
         System.out.println(check.out());

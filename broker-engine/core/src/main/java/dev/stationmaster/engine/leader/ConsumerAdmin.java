@@ -2,6 +2,7 @@ package dev.stationmaster.engine.leader;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig.DeliverPolicy;
 import dev.stationmaster.engine.consumer.ConsumerPosition;
+import dev.stationmaster.engine.contract.ConsumerBacklog;
 import dev.stationmaster.engine.contract.ConsumerDetails;
 import dev.stationmaster.engine.contract.ConsumerPause;
 import dev.stationmaster.engine.contract.ConsumerReset;
@@ -45,6 +46,8 @@ final class ConsumerAdmin {
         String subject = message.subject();
         if (subject.startsWith(ConsumerDetails.SUBJECTS)) {
             answer(message, details(message));
+        } else if (subject.startsWith(ConsumerBacklog.SUBJECTS)) {
+            answer(message, backlog(message));
         } else if (subject.startsWith(ConsumerReset.SUBJECTS)) {
             reset(message);
         } else if (subject.startsWith(ConsumerPause.SUBJECTS)) {
@@ -84,6 +87,17 @@ final class ConsumerAdmin {
             return DeliveryEvents.Page.without(stream == null ? ConsumerResult.UNKNOWN_STREAM : ConsumerResult.INVALID);
         }
         return stream.events(request.get());
+    }
+
+    private ConsumerBacklog.Reply backlog(Message message) {
+        StreamDelivery stream = stream(message, ConsumerBacklog.SUBJECTS);
+        Optional<ConsumerBacklog> request = read(message, ConsumerBacklog.class);
+        ConsumerDelivery consumer = stream == null || request.isEmpty()
+                ? null
+                : stream.consumer(request.get().consumer());
+        return consumer == null
+                ? ConsumerBacklog.Reply.without(missing(stream, request))
+                : DeliveryReports.backlog(consumer, request.get().from());
     }
 
     private ConsumerDetails.Reply details(Message message) {

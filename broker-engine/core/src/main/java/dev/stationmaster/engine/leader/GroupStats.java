@@ -66,6 +66,7 @@ final class GroupStats {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("group", leader.context().group().name());
         json.put("leader", leader.node());
+        json.put("featureLevel", leader.context().features().current());
         ArrayNode streams = json.putArray("streams");
         for (StreamDelivery stream : leader.streams()) {
             streams.add(stream(stream).put("lastEntry", leader.partitions().lastEntry(stream.partition())));
@@ -98,6 +99,7 @@ final class GroupStats {
                 figures.put("delaying", true);
             }
             LedgerStats.add(figures, consumer);
+            DeliveryReports.addStats(figures, consumer);
             consumers.add(figures);
             natsReaders(consumer)
                     .limit(NATS_READERS_MAX)

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.nodeapi;
 
 import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.contract.BrowseRequest;
+import dev.stationmaster.engine.contract.ConsumerBacklog;
 import dev.stationmaster.engine.contract.ConsumerDetails;
 import dev.stationmaster.engine.contract.ConsumerPause;
 import dev.stationmaster.engine.contract.ConsumerReset;
@@ -32,6 +33,7 @@ public record LeaderFront(Router router, Directory directory, GroupClient groups
                 ScheduleSendRequest.SUBJECTS,
                 why -> ScheduleSendRequest.Reply.without(ScheduleSendRequest.Result.valueOf(why.name())));
         serve(ConsumerDetails.SUBJECTS, ConsumerDetails.Reply::without);
+        serve(ConsumerBacklog.SUBJECTS, ConsumerBacklog.Reply::without);
         serve(ConsumerReset.SUBJECTS, ConsumerReset.Reply::without);
         serve(ConsumerPause.SUBJECTS, ConsumerPause.Reply::new);
         serve(DeliveryEvents.SUBJECTS, DeliveryEvents.Page::without);

@@ -41,7 +41,7 @@ final class DeliveriesCard {
     private static final double KEY_FIELD_WIDTH = 130;
 
     private final OrderModel model;
-    private final BiConsumer<OrderView, Optional<KeyOrder>> onShown;
+    private final BiConsumer<OrderView, Optional<LaneKeyOrder>> onShown;
     private final LanesChart chart;
     private final MessagePreviews previews;
     private final ComboBox<Grouping> grouping = choice("order-grouping", "order.grouping", Grouping.values());
@@ -53,7 +53,7 @@ final class DeliveriesCard {
 
     /// @param onShown gets each view that is drawn, with the order within its keys if the lanes are by a key that
     ///     the group is not ordered by
-    DeliveriesCard(Desk desk, Lifetime life, OrderModel model, BiConsumer<OrderView, Optional<KeyOrder>> onShown) {
+    DeliveriesCard(Desk desk, Lifetime life, OrderModel model, BiConsumer<OrderView, Optional<LaneKeyOrder>> onShown) {
         this.model = model;
         this.onShown = onShown;
         chart = new LanesChart(life, desk.theme());
@@ -188,11 +188,11 @@ final class DeliveriesCard {
             isUpdatingKeys = false;
         }
         Map<MessagePlace, String> keys = MessageKeys.of(view);
-        Optional<KeyOrder> byKey = grouping.getValue() == Grouping.KEY && !isCheckedByGateway(view)
-                ? Optional.of(KeyOrder.of(view, keys, model.untilMillis()))
+        Optional<LaneKeyOrder> byKey = grouping.getValue() == Grouping.KEY && !isCheckedByGateway(view)
+                ? Optional.of(LaneKeyOrder.of(view, keys, model.untilMillis()))
                 : Optional.empty();
         OrderLanes arranged =
-                new OrderLanes(view, byKey.map(KeyOrder::findings).orElse(view.findings()), model.untilMillis());
+                new OrderLanes(view, byKey.map(LaneKeyOrder::findings).orElse(view.findings()), model.untilMillis());
         List<Lane> lanes = switch (grouping.getValue()) {
             case PARTITION -> arranged.byPartition();
             case MEMBER -> arranged.byMember();

@@ -177,7 +177,7 @@ final class OrderScreen implements TabScreen {
         return card;
     }
 
-    private void showOrder(OrderView view, Optional<KeyOrder> byKey) {
+    private void showOrder(OrderView view, Optional<LaneKeyOrder> byKey) {
         Verdict verdict = byKey.filter(_ -> view.recording() != OrderView.Recording.OFF)
                 .map(Verdict::of)
                 .orElseGet(() -> Verdict.of(view, clock.millis()));
@@ -186,7 +186,7 @@ final class OrderScreen implements TabScreen {
         found.setText(verdict.findings() == 0 ? "" : t("order.found", verdict.findings()));
         claim.setText(verdict.claim());
         evidence.setText(verdict.evidence());
-        findings.show(byKey.map(KeyOrder::findings).orElse(view.findings()));
+        findings.show(byKey.map(LaneKeyOrder::findings).orElse(view.findings()));
         orderByKey.show(view, byKey.isPresent());
     }
 

@@ -69,7 +69,7 @@ record Verdict(String badge, String tone, long findings, String claim, String ev
         };
     }
 
-    static Verdict of(KeyOrder order) {
+    static Verdict of(LaneKeyOrder order) {
         int findings = order.findings().size();
         String checked = Figures.count(order.deliveries());
         String evidence = order.unchecked() == 0

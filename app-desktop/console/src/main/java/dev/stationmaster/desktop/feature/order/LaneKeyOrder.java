@@ -27,11 +27,11 @@ import java.util.function.ToLongFunction;
 /// @param deliveries that were checked
 /// @param unchecked deliveries whose key is missing, masked or not read yet
 /// @param hasAckOrder false if the gateway is of a release that does not report the order of acks
-record KeyOrder(List<OrderFinding> findings, int keys, int deliveries, int unchecked, boolean hasAckOrder) {
+record LaneKeyOrder(List<OrderFinding> findings, int keys, int deliveries, int unchecked, boolean hasAckOrder) {
 
     /// @param keys `""` for a message without the field
     /// @param untilMillis the time of the newest delivery to include, 0 for all
-    static KeyOrder of(OrderView view, Map<MessagePlace, String> keys, long untilMillis) {
+    static LaneKeyOrder of(OrderView view, Map<MessagePlace, String> keys, long untilMillis) {
         List<OrderFinding> findings = new ArrayList<>();
         Map<String, Integer> firstPartition = new HashMap<>();
         int deliveries = 0;
@@ -69,7 +69,7 @@ record KeyOrder(List<OrderFinding> findings, int keys, int deliveries, int unche
         boolean hasAckOrder = view.lanes().stream()
                 .flatMap(lane -> lane.marks().stream())
                 .noneMatch(mark -> mark.outcome() == Outcome.SETTLED && mark.settlement() == null);
-        return new KeyOrder(List.copyOf(findings), firstPartition.size(), deliveries, unchecked, hasAckOrder);
+        return new LaneKeyOrder(List.copyOf(findings), firstPartition.size(), deliveries, unchecked, hasAckOrder);
     }
 
     long keysOutOfOrder() {

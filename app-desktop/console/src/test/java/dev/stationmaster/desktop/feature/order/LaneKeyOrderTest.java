@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class KeyOrderTest {
+class LaneKeyOrderTest {
     /// Message 1 is acknowledged after 2 and 3, within the same millisecond.
     private final OrderView overtaken = view(
             List.of(finding(Kind.SETTLED_OUT_OF_ORDER, 1, 3)), lane(1, acked(1, 1, 2), acked(2, 1, 0), acked(3, 1, 1)));
@@ -25,7 +25,7 @@ class KeyOrderTest {
     @Test
     void aMessageThatOnlyOtherKeysOvertookIsInOrder() {
         Map<MessagePlace, String> keys = keys("ana", "ben", "ben");
-        KeyOrder order = KeyOrder.of(overtaken, keys, 0);
+        LaneKeyOrder order = LaneKeyOrder.of(overtaken, keys, 0);
 
         assertThat(order.findings()).isEmpty();
         assertThat(Verdict.of(order).badge()).isEqualTo("KEYS IN ORDER");
@@ -37,7 +37,7 @@ class KeyOrderTest {
 
     @Test
     void aFindingNamesTheMessageOfTheSameKeyThatOvertook() {
-        KeyOrder order = KeyOrder.of(overtaken, keys("ana", "ana", "ben"), 0);
+        LaneKeyOrder order = LaneKeyOrder.of(overtaken, keys("ana", "ana", "ben"), 0);
 
         assertThat(describe(order)).containsExactly("ana: 1 acked after 2");
         assertThat(Verdict.of(order).claim()).startsWith("1 of 2 keys had messages out of order.");
@@ -48,15 +48,17 @@ class KeyOrderTest {
         Mark failed = new Mark(1, 1, "m", 10, Outcome.AGAIN);
         OrderView view = view(List.of(), lane(1, failed, acked(2, 1, 0), acked(3, 1, 1), acked(1, 2, 2)));
 
-        assertThat(describe(KeyOrder.of(view, keys("ana", "ben", "ben"), 0))).isEmpty();
-        assertThat(describe(KeyOrder.of(view, keys("ana", "ana", "ben"), 0))).containsExactly("ana: 1 after 2");
+        assertThat(describe(LaneKeyOrder.of(view, keys("ana", "ben", "ben"), 0)))
+                .isEmpty();
+        assertThat(describe(LaneKeyOrder.of(view, keys("ana", "ana", "ben"), 0)))
+                .containsExactly("ana: 1 after 2");
     }
 
     @Test
     void aResetIsNotOutOfOrder() {
         OrderView view = view(List.of(), lane(1, acked(1, 1, 0), acked(2, 1, 1), acked(1, 1, 2), acked(2, 1, 3)));
 
-        assertThat(KeyOrder.of(view, keys("ana", "ana"), 0).findings()).isEmpty();
+        assertThat(LaneKeyOrder.of(view, keys("ana", "ana"), 0).findings()).isEmpty();
     }
 
     @Test
@@ -64,18 +66,18 @@ class KeyOrderTest {
         OrderView view = view(List.of(), lane(1, acked(1, 1, 0)), lane(2, acked(7, 1, 0)));
         Map<MessagePlace, String> keys = Map.of(new MessagePlace(1, 1), "ana", new MessagePlace(2, 7), "ana");
 
-        assertThat(describe(KeyOrder.of(view, keys, 0))).containsExactly("ana: 7; others in p1");
+        assertThat(describe(LaneKeyOrder.of(view, keys, 0))).containsExactly("ana: 7; others in p1");
     }
 
     @Test
     void whatCannotBeCheckedIsUnknown() {
-        Verdict masked = Verdict.of(KeyOrder.of(overtaken, keys(FieldMask.MARK, FieldMask.MARK, ""), 0));
+        Verdict masked = Verdict.of(LaneKeyOrder.of(overtaken, keys(FieldMask.MARK, FieldMask.MARK, ""), 0));
         assertThat(masked.badge()).isEqualTo("UNKNOWN");
         assertThat(masked.evidence()).isEqualTo("based on 0 of 3 deliveries");
 
         OrderView ofEarlierRelease = view(
                 List.of(), lane(1, new Mark(1, 1, "m", 10, Outcome.SETTLED), new Mark(2, 1, "m", 10, Outcome.SETTLED)));
-        assertThat(Verdict.of(KeyOrder.of(ofEarlierRelease, keys("ana", "ana"), 0))
+        assertThat(Verdict.of(LaneKeyOrder.of(ofEarlierRelease, keys("ana", "ana"), 0))
                         .badge())
                 .isEqualTo("UNKNOWN");
     }
@@ -84,11 +86,12 @@ class KeyOrderTest {
     void skippedMessagesBreakTheOrderOfAnyKey() {
         OrderView view = view(List.of(finding(Kind.GAP_UNEXPLAINED, 2, 2)), lane(1, acked(1, 1, 0), acked(3, 1, 1)));
 
-        assertThat(Verdict.of(KeyOrder.of(view, keys("ana", "ana", "ana"), 0)).badge())
+        assertThat(Verdict.of(LaneKeyOrder.of(view, keys("ana", "ana", "ana"), 0))
+                        .badge())
                 .isEqualTo("BROKEN");
     }
 
-    private static List<String> describe(KeyOrder order) {
+    private static List<String> describe(LaneKeyOrder order) {
         return order.findings().stream()
                 .map(finding -> finding.key() + ": " + OrderLanes.messages(finding))
                 .toList();
