@@ -43,6 +43,12 @@ public final class OrderQuery {
     /// The events of a partition that are checked by key; their messages have to be read.
     private static final int KEY_EVENTS_MAX = 2_000;
 
+    /// A picture is dated when its poll ends.
+    private static final long POLL_MILLIS = 500;
+
+    /// A change that seems even newer comes from a node whose clock is ahead.
+    private static final long PICTURE_AGE_MILLIS_MAX = 5_000;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final Watch watch;
@@ -99,9 +105,10 @@ public final class OrderQuery {
         }
         Optional<OrderKey> orderBy = group.policy().orderBy();
         int readers = Math.max(recentMembers(evidence(events, Integer.MAX_VALUE), members), members.connected());
+        Map<Integer, List<Recording.Noted>> polled = withoutUnpolledChanges(events, picture);
         Analysis analysis = orderBy.isPresent()
-                ? analyzeKeys(figures, orderBy.get(), events, members)
-                : analyzePartitions(figures, group, events, members, readers);
+                ? analyzeKeys(figures, orderBy.get(), polled, members)
+                : analyzePartitions(figures, group, polled, members, readers);
         OrderView view = new OrderView(
                         recordings.mode(figures.facts()),
                         recording.map(Recording::sinceMillis).orElse(null),
@@ -122,6 +129,22 @@ public final class OrderQuery {
                 .or(() -> orderBy)
                 .map(source -> withKeys(view, figures, source))
                 .orElse(view);
+    }
+
+    /// The record can have a change that the picture lacks. The deliveries after it would be checked against the old
+    /// settings, and show as broken for a moment.
+    private static Map<Integer, List<Recording.Noted>> withoutUnpolledChanges(
+            Map<Integer, List<Recording.Noted>> events, Picture picture) {
+        long polledMillis = picture.sample().atMillis();
+        Map<Integer, List<Recording.Noted>> kept = new TreeMap<>();
+        events.forEach((partition, all) -> {
+            int changed = all.size() - sinceReconfigured(all).size();
+            long aheadMillis =
+                    changed == 0 ? Long.MIN_VALUE : all.get(changed - 1).atMillis() - polledMillis;
+            boolean isUnpolled = aheadMillis > -POLL_MILLIS && aheadMillis < PICTURE_AGE_MILLIS_MAX;
+            kept.put(partition, isUnpolled ? all.subList(0, changed) : all);
+        });
+        return kept;
     }
 
     private static Optional<OrderKey> parseKey(String text) {

@@ -45,7 +45,7 @@ final class DefinitionsCommand extends CommandGroup {
             name = "apply",
             mixinStandardHelpOptions = true,
             description =
-                    "Create and update stations, streams, buckets, object stores, AMQP topology, schemas and users to match a file."
+                    "Create and update stations, streams, buckets, object stores, AMQP topology, schemas, users and group settings to match a file."
                             + " Also imports a definitions export of RabbitMQ, and lists what it leaves out."
                             + " A retention that deletes stored messages needs --yes.")
     int apply(

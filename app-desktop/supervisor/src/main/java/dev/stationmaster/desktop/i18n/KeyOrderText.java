@@ -84,10 +84,16 @@ public final class KeyOrderText {
                 .map(key -> t(
                         key.key().isEmpty() ? "keys.culprit.none" : "keys.culprit",
                         key.key(),
-                        Figures.count(key.backlog()),
+                        backlog(keys, key),
                         Figures.count(key.sequence()),
                         key.backlog()))
                 .orElse("");
+    }
+
+    /// Beyond a full look-ahead the key may have more messages.
+    private static String backlog(BlockedKeys keys, BlockedKeys.Key key) {
+        String count = Figures.count(key.backlog());
+        return keys.lookAheadFull().contains(key.partition()) ? t("keys.at-least", count) : count;
     }
 
     public static String key(BlockedKeys.Key key) {

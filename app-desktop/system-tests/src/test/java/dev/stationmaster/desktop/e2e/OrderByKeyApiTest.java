@@ -104,7 +104,8 @@ class OrderByKeyApiTest {
 
     private static List<String> states(String station) {
         return link.messages(station, new MessageQuery(0, "oldest", 100)).messages().stream()
-                .map(message -> message.delivery().getFirst().state())
+                .flatMap(message -> message.delivery().stream())
+                .map(MessagesView.Delivery::state)
                 .toList();
     }
 
@@ -292,7 +293,7 @@ class OrderByKeyApiTest {
             GroupView view = link.group("stuck", "g");
             assertThat(GroupWords.diagnosis(view.summary().diagnosis(), 0))
                     .isEqualTo("look-ahead of partition 1 is full");
-            assertThat(KeyOrderText.culprit(view)).startsWith("Key “acme” has 99");
+            assertThat(KeyOrderText.culprit(view)).startsWith("Key “acme” has at least 99");
         });
     }
 }

@@ -38,7 +38,7 @@ class BlockedKeysScreenTest extends WindowTest {
 
         assertThat(text(robot, "#group-advice-text").replace("\u00a0", ""))
                 .startsWith(
-                        "Key “acme” has 99998 messages waiting behind message 12377. The look-ahead of partition 2 is full");
+                        "Key “acme” has at least 99998 messages waiting behind message 12377. The look-ahead of partition 2 is full");
         assertThat(text(robot, "#group-delivery")).startsWith("Ordered by customer.id · a key waits");
         robot.interact(() -> {
             keys.requestFocus();
