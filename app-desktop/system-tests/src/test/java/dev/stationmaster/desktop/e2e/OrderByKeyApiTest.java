@@ -250,6 +250,7 @@ class OrderByKeyApiTest {
         eventually(() -> {
             OrderView view = link.order("lanes", "g");
             assertThat(view.keyGuarantee())
+                    .isNotNull()
                     .extracting(KeyGuarantee::result, KeyGuarantee::keys)
                     .containsExactly(KeyGuarantee.IN_ORDER, 12);
             assertThat(view.findings()).isEmpty();

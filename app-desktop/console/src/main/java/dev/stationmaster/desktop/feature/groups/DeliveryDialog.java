@@ -8,16 +8,14 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
+import dev.stationmaster.desktop.ordering.TypedDeliverySettings;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.engine.input.InvalidInputException;
-import dev.stationmaster.engine.message.DeliveryPolicy;
-import dev.stationmaster.engine.message.OrderKey;
 import dev.stationmaster.gateway.contract.DeliverySettings;
 import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.contract.GroupsView;
 import java.util.List;
-import java.util.Map;
 import javafx.beans.binding.Bindings;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -73,7 +71,7 @@ final class DeliveryDialog {
         TextField field = new TextField(value);
         field.setId("delivery-" + name);
         field.setAccessibleText(t("delivery." + name));
-        field.setPromptText(DeliveryPolicy.OFF);
+        field.setPromptText(t("delivery.off"));
         return field;
     }
 
@@ -90,20 +88,9 @@ final class DeliveryDialog {
         desk.dialogs().show(t("delivery.title", row.group()), body, orderBy, cancel, save);
     }
 
-    /// All settings, so that saving also repairs partitions that differ.
-    ///
-    /// @throws InvalidInputException if one is invalid
+    /// @throws InvalidInputException if a setting is invalid
     private GroupChange change() {
-        DeliveryPolicy typed = DeliveryPolicy.parse(
-                Map.of(DeliveryPolicy.ORDER_BY, orderBy.getText(), DeliveryPolicy.RETRY_BACKOFF, backoff.getText()));
-        return GroupChange.builder()
-                .orderBy(typed.orderBy().map(OrderKey::toString).orElse(DeliveryPolicy.OFF))
-                .onDeadLetter(
-                        waits.isSelected() && typed.orderBy().isPresent()
-                                ? DeliveryPolicy.WAIT
-                                : DeliveryPolicy.CONTINUE)
-                .retryBackoff(DeliveryPolicy.formatBackoff(typed.retryBackoff()))
-                .build();
+        return new TypedDeliverySettings(orderBy.getText(), waits.isSelected(), backoff.getText()).toChange();
     }
 
     private String command() {

@@ -39,6 +39,7 @@ final class OrderByKeyCard {
         this.model = model;
         text.setId("order-by-key-text");
         choose = Labels.button("act-choose-key", t("order.by-key.choose"), showLanesByKey, "link");
+        choose.setVisible(false);
         choose.managedProperty().bind(choose.visibleProperty());
         apply = new HBox(desk.actions().button(life, Action.GROUP_ORDER_BY, ordering, "main"));
         apply.visibleProperty().bind(ordering.isNotNull());
@@ -71,7 +72,10 @@ final class OrderByKeyCard {
         KeySample sample = view.keys();
         KeyGuarantee ordered = view.keyGuarantee();
         boolean isStrict = view.maxAckPending() == 1;
-        choose.setVisible(!isOtherKey && ordered == null && !isStrict);
+        choose.setVisible(!isOtherKey
+                && ordered == null
+                && !isStrict
+                && desk.actions().isOpen(Action.GROUP_ORDER_BY, model.station()));
         boolean isOffered = isOtherKey
                 && sample != null
                 && !sample.decoded()

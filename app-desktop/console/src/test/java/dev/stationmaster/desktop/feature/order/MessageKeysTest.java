@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.feature.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.desktop.ordering.KeyCandidates;
 import dev.stationmaster.gateway.contract.MessagesView;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -24,12 +25,12 @@ class MessageKeysTest {
                         "{\"id\":%d,\"region\":%d,\"items\":[{\"n\":1}],\"customer\":{\"id\":%d}}"
                                 .formatted(i, i % 2, i % 6)))
                 .toList();
-        assertThat(MessageKeys.rank(sample)).containsExactly("customer.id", "region", "id", "headers.source");
+        assertThat(KeyCandidates.rank(sample)).containsExactly("customer.id", "region", "id", "headers.source");
     }
 
     @Test
     void aTruncatedOrBinaryPayloadKeepsWhatCanBeRead() {
-        assertThat(MessageKeys.rank(List.of(message(1, "{\"a\":1,\"b\":\"cut"), message(1, "plain text"))))
+        assertThat(KeyCandidates.rank(List.of(message(1, "{\"a\":1,\"b\":\"cut"), message(1, "plain text"))))
                 .containsExactlyInAnyOrder("a", "headers.source");
     }
 }
