@@ -41,6 +41,7 @@ import dev.stationmaster.gateway.connection.ConnectionAdmin;
 import dev.stationmaster.gateway.connection.ConnectionSampler;
 import dev.stationmaster.gateway.connection.ConnectionsQuery;
 import dev.stationmaster.gateway.connection.ConnzReader;
+import dev.stationmaster.gateway.connection.MqttSessionAdmin;
 import dev.stationmaster.gateway.connection.RoleIndex;
 import dev.stationmaster.gateway.connection.SdkClientNames;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
@@ -82,6 +83,8 @@ import dev.stationmaster.gateway.management.LossRoutes;
 import dev.stationmaster.gateway.management.ManagementSite;
 import dev.stationmaster.gateway.management.MessageRoutes;
 import dev.stationmaster.gateway.management.MonitoringRoutes;
+import dev.stationmaster.gateway.management.MqttPublishRoutes;
+import dev.stationmaster.gateway.management.MqttSessionRoutes;
 import dev.stationmaster.gateway.management.NotificationRoutes;
 import dev.stationmaster.gateway.management.PeekRoutes;
 import dev.stationmaster.gateway.management.QueueNameRoutes;
@@ -103,6 +106,7 @@ import dev.stationmaster.gateway.message.MessagesQuery;
 import dev.stationmaster.gateway.message.PeekQuery;
 import dev.stationmaster.gateway.message.ScheduleAdmin;
 import dev.stationmaster.gateway.message.SchedulesQuery;
+import dev.stationmaster.gateway.message.TopicSender;
 import dev.stationmaster.gateway.permission.Authorizer;
 import dev.stationmaster.gateway.schema.SchemaAdmin;
 import dev.stationmaster.gateway.schema.SchemaQuery;
@@ -226,6 +230,7 @@ final class Sites {
                 .with(users::addTo)
                 .with(new UserRoutes(new UsersQuery(userAdmin, connz), userAdmin)::addTo)
                 .with(connectionRoutes(connz)::addTo)
+                .with(new MqttSessionRoutes(new MqttSessionAdmin(brokers.internal(), watch::look))::addTo)
                 .with(closedConnectionRoutes(connz)::addTo)
                 .with(new CompatUserRoutes(userAdmin, config.connectionToken())::addTo)
                 .with(compatStations::addTo)
@@ -239,6 +244,7 @@ final class Sites {
                 .with(new LossRoutes(new LossPreviews(stations), metadata.deadLetters())::addTo)
                 .with(new StreamRoutes(new StreamEditor(stations))::addTo)
                 .with(new PeekRoutes(new PeekQuery(brokers.internal(), stations, messages))::addTo)
+                .with(new MqttPublishRoutes(new TopicSender(brokers.internal()))::addTo)
                 .with(new MessageRoutes(messages, new ExportQuery(stations, browser), removal)::addTo)
                 .with(new ScheduleRoutes(
                         new SchedulesQuery(brokers.internal(), stations, shelf),

@@ -75,6 +75,11 @@ final class StationMetrics {
                 deliveries(labels, partition, on.consumer());
                 on.consumer().keyOrder().ifPresent(status -> blockedKeys(labels, status));
             }
+            out.gauge(
+                    "memphis_cg_offline_session",
+                    "1 if the group is that of an offline MQTT session",
+                    groupLabels,
+                    group.isOfflineSession() ? 1 : 0);
             if (Ledgers.sum(group).filter(ledger -> !ledger.partial()).isPresent()) {
                 removedUnread(groupLabels, group);
             }

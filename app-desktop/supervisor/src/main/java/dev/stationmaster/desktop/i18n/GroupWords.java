@@ -30,6 +30,9 @@ public final class GroupWords {
         }
         String key = "diagnosis." + found.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
         String count = Figures.count(found.count());
+        if (found.awaitsSession() && found.millis() != null) {
+            return t("diagnosis.offline-session", Figures.span(nowMillis - found.millis()));
+        }
         return switch (found.kind()) {
             case PAUSED ->
                 found.millis() == null || found.millis() - nowMillis > FOREVER_MILLIS

@@ -114,6 +114,20 @@ class MqttDisplacementTest extends MqttClusterSupport {
     }
 
     @Test
+    void aCopyCountsAsBacklogOnceItsOriginalIsGone() throws Exception {
+        MqttTestClient control = sleepWithCommands("gate");
+        SavedCopyCounter counter = new SavedCopyCounter(cluster.services(1));
+        SessionCatalog catalog = new SessionCatalog(cluster.services(1));
+        eventually()
+                .until(() -> Long.valueOf(0)
+                        .equals(counter.countAll(catalog.all()).counts().get("mqtt-gate")));
+
+        flood(control, 2 * CAPACITY);
+
+        assertThat(counter.countAll(catalog.all()).counts()).containsEntry("mqtt-gate", 2L);
+    }
+
+    @Test
     void savedMessagesEndWithTheirSession() throws Exception {
         sleepWithCommands("pump");
         assertThat(saved("mqtt-pump")).hasSize(2);
@@ -140,7 +154,7 @@ class MqttDisplacementTest extends MqttClusterSupport {
         // Without sessions, it needs nothing that would save them.
         SessionIndex none = new SessionIndex(null);
 
-        new DefaultStationSweeper(stations, none, null).sweep(60);
+        new DefaultStationSweeper(stations, none, null).sweep(60 * TopicHeapCost.USUAL_BYTES);
 
         assertThat(log.usage().topics()).isBetween(40L, 60L);
         assertThat(cluster.nats()

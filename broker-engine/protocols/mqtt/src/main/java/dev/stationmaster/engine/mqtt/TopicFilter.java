@@ -58,6 +58,11 @@ record TopicFilter(String shareName, String pattern) {
         return pattern.charAt(0) == '+' || pattern.charAt(0) == '#';
     }
 
+    /// Whether its first level matches the station's name.
+    boolean concerns(String station) {
+        return beginsWithWildcard() || firstLevel().equals(station);
+    }
+
     String firstLevel() {
         return pattern.substring(0, levelEnd(pattern, 0));
     }
@@ -69,6 +74,17 @@ record TopicFilter(String shareName, String pattern) {
             return KeyFilter.of(pattern.substring(slash + 1));
         }
         return pattern.equals("#") ? KeyFilter.ALL : KeyFilter.WITHOUT_KEY;
+    }
+
+    /// A filter that matches what either does: their common first levels, followed by `#`.
+    TopicFilter widenedTo(TopicFilter other) {
+        int common = 0;
+        for (int end = pattern.indexOf('/');
+                end >= 0 && pattern.regionMatches(0, other.pattern, 0, end + 1);
+                end = pattern.indexOf('/', common)) {
+            common = end + 1;
+        }
+        return new TopicFilter("", pattern.substring(0, common) + "#");
     }
 
     boolean matches(String topic) {
