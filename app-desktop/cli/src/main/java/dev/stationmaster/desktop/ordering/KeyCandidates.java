@@ -61,6 +61,9 @@ public final class KeyCandidates {
                 found.put(source, value);
             }
         }
+        if (!message.topic().isEmpty()) {
+            found.putIfAbsent(OWN_KEY, message.topic());
+        }
         try (JsonParser parser = Json.mapper().createParser(message.readable())) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (token == JsonToken.START_ARRAY) {
