@@ -17,7 +17,6 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.TabScreen;
 import dev.stationmaster.desktop.traffic.OrderCheck;
-import dev.stationmaster.gateway.contract.Guarantee;
 import dev.stationmaster.gateway.contract.OrderView;
 import java.time.Clock;
 import java.util.List;
@@ -48,10 +47,11 @@ final class OrderScreen implements TabScreen {
     private final Label found = Labels.text("", "muted");
     private final Label claim = Labels.paragraph("");
     private final Label evidence = Labels.text("", "faint");
-    private final Label advice = Labels.paragraph("", "muted");
+
     private final Label across = Labels.pill("", "accent");
     private final Label acrossText = Labels.paragraph("", "muted");
     private final DeliveriesCard deliveries;
+    private final OrderByKeyCard orderByKey;
     private final ComboBox<String> groups = new ComboBox<>();
     private final Deed check;
     private final HBox tools;
@@ -72,6 +72,7 @@ final class OrderScreen implements TabScreen {
         this.placeOf = placeOf;
         this.clock = clock;
         findings = new FindingsCard(desk, life, model.station());
+        orderByKey = new OrderByKeyCard(desk, life, model, this::showLanesByKey);
         deliveries = new DeliveriesCard(desk, life, model, this::showOrder);
         check = Deed.of(Action.ORDER_CHECK, List.of(), () -> new CheckDialog(desk, nodes.getAsInt(), shape()).show());
         groups.setId("order-group");
@@ -104,6 +105,10 @@ final class OrderScreen implements TabScreen {
         life.follow(groups.valueProperty(), this::onGroupSelected);
     }
 
+    private void showLanesByKey() {
+        deliveries.showByKey();
+    }
+
     private void onGroupSelected(@Nullable String name) {
         if (name != null && !name.equals(model.group())) {
             deliveries.reset();
@@ -115,13 +120,14 @@ final class OrderScreen implements TabScreen {
     /// A check that resembles this group.
     private OrderCheck.Shape shape() {
         OrderView view = model.state().best().map(OrderModel.Snapshot::view).orElse(null);
-        return new OrderCheck.Shape(
+        OrderCheck.Shape shape = new OrderCheck.Shape(
                 CHECK_MESSAGES,
                 view == null ? 1 : Math.clamp(view.lanes().size(), 1, OrderCheck.Shape.PARTITIONS_MAX),
                 0,
                 view == null ? 1 : Math.clamp(view.members(), 1, OrderCheck.Shape.MEMBERS_MAX),
                 view != null && view.maxAckPending() == 1,
                 false);
+        return view != null && view.keyGuarantee() != null ? shape.withOrderByKey() : shape;
     }
 
     @Override
@@ -131,7 +137,8 @@ final class OrderScreen implements TabScreen {
 
     @Override
     public List<Deed> deeds() {
-        return List.of(check);
+        return Stream.concat(Stream.of(check), Stream.ofNullable(orderByKey.deed()))
+                .toList();
     }
 
     @Override
@@ -151,18 +158,11 @@ final class OrderScreen implements TabScreen {
 
     private HBox cards() {
         badge.setId("order-badge");
-        Button openGroup = Labels.button(
-                "act-open-group",
-                t("order.open.group"),
-                () -> desk.navigator().go(new Place.Group(model.station(), model.group())),
-                "link");
+        across.setId("order-across");
         HBox row = new HBox(
                 12,
                 card(350, Labels.row(10, badge, found), claim, evidence),
-                card(
-                        400,
-                        Labels.row(10, Labels.text(t("order.strict.how"), "strong"), Labels.spring(), openGroup),
-                        advice),
+                card(400, orderByKey.lines()),
                 card(280, across, acrossText));
         row.setMinHeight(Region.USE_PREF_SIZE);
         return row;
@@ -178,7 +178,7 @@ final class OrderScreen implements TabScreen {
         return card;
     }
 
-    private void showOrder(OrderView view, Optional<KeyOrder> byKey) {
+    private void showOrder(OrderView view, Optional<LaneKeyOrder> byKey) {
         Verdict verdict = byKey.filter(_ -> view.recording() != OrderView.Recording.OFF)
                 .map(Verdict::of)
                 .orElseGet(() -> Verdict.of(view, clock.millis()));
@@ -187,11 +187,18 @@ final class OrderScreen implements TabScreen {
         found.setText(verdict.findings() == 0 ? "" : t("order.found", verdict.findings()));
         claim.setText(verdict.claim());
         evidence.setText(verdict.evidence());
-        findings.show(byKey.map(KeyOrder::findings).orElse(view.findings()));
+        findings.show(byKey.map(LaneKeyOrder::findings).orElse(view.findings()));
+        orderByKey.show(view, byKey.isPresent());
     }
 
-    private void show(OrderView view) {
-        advice.setText(t(view.guarantee() == Guarantee.STRICT ? "order.strict.is" : "order.strict.advice"));
+    private void showScope(OrderView view) {
+        int spreadKeys = view.keys() == null ? 0 : view.keys().inSeveralPartitions();
+        across.getStyleClass().setAll("label", "pill", spreadKeys > 0 ? "pill-warn" : "pill-accent");
+        if (spreadKeys > 0) {
+            across.setText(t("order.across.keys"));
+            acrossText.setText(t("order.across.keys.text", spreadKeys));
+            return;
+        }
         boolean isShared = !view.otherGroups().isEmpty();
         boolean isSpread = view.lanes().size() > 1;
         across.setText(
@@ -200,6 +207,10 @@ final class OrderScreen implements TabScreen {
                 isShared
                         ? t("order.across.groups.text", GroupLabel.ofAll(view.otherGroups()))
                         : t(isSpread ? "order.across.partitions.text" : "order.across.none.text"));
+    }
+
+    private void show(OrderView view) {
+        showScope(view);
         List<String> names = Stream.concat(Stream.of(model.group()), view.otherGroups().stream())
                 .sorted()
                 .toList();

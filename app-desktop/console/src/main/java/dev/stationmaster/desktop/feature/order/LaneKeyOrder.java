@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.feature.order;
 
 import dev.stationmaster.desktop.masking.FieldMask;
 import dev.stationmaster.gateway.OrderJudge;
+import dev.stationmaster.gateway.contract.KeyGuarantee;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderFinding.Kind;
@@ -26,20 +27,23 @@ import java.util.function.ToLongFunction;
 /// @param deliveries that were checked
 /// @param unchecked deliveries whose key is missing, masked or not read yet
 /// @param hasAckOrder false if the gateway is of a release that does not report the order of acks
-record KeyOrder(List<OrderFinding> findings, int keys, int deliveries, int unchecked, boolean hasAckOrder) {
+record LaneKeyOrder(List<OrderFinding> findings, int keys, int deliveries, int unchecked, boolean hasAckOrder) {
 
     /// @param keys `""` for a message without the field
     /// @param untilMillis the time of the newest delivery to include, 0 for all
-    static KeyOrder of(OrderView view, Map<MessagePlace, String> keys, long untilMillis) {
+    static LaneKeyOrder of(OrderView view, Map<MessagePlace, String> keys, long untilMillis) {
         List<OrderFinding> findings = new ArrayList<>();
         Map<String, Integer> firstPartition = new HashMap<>();
         int deliveries = 0;
         int unchecked = 0;
+        // Order by another key delivers first deliveries out of order, which would look like resets.
+        KeyGuarantee ordered = view.keyGuarantee();
+        long sinceMillis = ordered == null ? 0 : ordered.sinceMillis();
         for (OrderView.Lane lane : view.lanes()) {
             int partition = lane.partition();
             Map<String, List<Mark>> byKey = new LinkedHashMap<>();
             for (Mark mark : lane.marks()) {
-                if (untilMillis != 0 && mark.atMillis() > untilMillis) {
+                if ((untilMillis != 0 && mark.atMillis() > untilMillis) || mark.atMillis() < sinceMillis) {
                     continue;
                 }
                 String key = keys.getOrDefault(new MessagePlace(partition, mark.sequence()), "");
@@ -55,7 +59,8 @@ record KeyOrder(List<OrderFinding> findings, int keys, int deliveries, int unche
                 if (other != null) {
                     findings.add(inTwoPartitions(key, partition, marks.getFirst(), other));
                 }
-                splitAtResets(marks).forEach(run -> findings.addAll(check(key, partition, run)));
+                (ordered == null ? splitAtResets(marks) : List.of(marks))
+                        .forEach(run -> findings.addAll(check(key, partition, run)));
             });
         }
         view.findings().stream()
@@ -64,7 +69,7 @@ record KeyOrder(List<OrderFinding> findings, int keys, int deliveries, int unche
         boolean hasAckOrder = view.lanes().stream()
                 .flatMap(lane -> lane.marks().stream())
                 .noneMatch(mark -> mark.outcome() == Outcome.SETTLED && mark.settlement() == null);
-        return new KeyOrder(List.copyOf(findings), firstPartition.size(), deliveries, unchecked, hasAckOrder);
+        return new LaneKeyOrder(List.copyOf(findings), firstPartition.size(), deliveries, unchecked, hasAckOrder);
     }
 
     long keysOutOfOrder() {
