@@ -102,11 +102,7 @@ public final class GroupsQuery {
                         .limit(Math.clamp(limit, 1, LIMIT_MAX))
                         .toList(),
                 all.size(),
-                all.stream()
-                                .filter(row -> !row.diagnosis().awaitsSession())
-                                .mapToLong(GroupsView.Row::lag)
-                                .sum()
-                        - waiting,
+                all.stream().mapToLong(GroupsView.Row::lag).sum() - waiting,
                 unread.size(),
                 waiting,
                 picture.ageMillis(),

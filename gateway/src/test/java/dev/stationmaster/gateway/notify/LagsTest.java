@@ -38,6 +38,14 @@ class LagsTest {
     }
 
     @Test
+    void timeInWhichLagIsMeantToGrowDoesNotCount() {
+        assertThat(at(0, 5_000L)).isEmpty();
+        assertThat(at(30, null)).isEmpty();
+        assertThat(at(90, 5_000L)).isEmpty();
+        assertThat(at(150, 5_000L)).hasSize(1);
+    }
+
+    @Test
     void aPeakThatPassesIsNotTold() {
         assertThat(at(0, 5_000L)).isEmpty();
         assertThat(at(30, 100L)).isEmpty();

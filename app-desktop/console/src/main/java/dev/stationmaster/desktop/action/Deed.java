@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.action;
 
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import java.util.List;
@@ -49,8 +50,8 @@ public record Deed(
         return action.text("", shown());
     }
 
-    /// What fills the gaps of its texts: [#on], with AMQP queues under their names.
+    /// What fills the gaps of its texts: [#on], with AMQP queues and MQTT sessions under their names.
     public Object[] shown() {
-        return on.stream().map(StationName::queueLabel).toArray();
+        return on.stream().map(StationName::queueLabel).map(GroupLabel::of).toArray();
     }
 }

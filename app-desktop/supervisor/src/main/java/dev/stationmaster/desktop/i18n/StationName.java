@@ -36,10 +36,12 @@ public final class StationName {
                 .findFirst();
     }
 
-    /// The text of an event, with the AMQP queue that it is about under its label.
+    /// The text of an event, with the AMQP queue and the MQTT session that it is about under their labels.
     public static String textOf(EventView event) {
         String station = event.about().station();
-        return station == null ? event.text() : event.text().replace(station, queueLabel(station));
+        String group = event.about().group();
+        String text = station == null ? event.text() : event.text().replace(station, queueLabel(station));
+        return group == null ? text : text.replace(group, GroupLabel.of(group));
     }
 
     public static String of(StationsView.Row row) {

@@ -18,7 +18,7 @@ final class GroupSessionLink {
     GroupSessionLink(Desk desk, String group) {
         this.desk = desk;
         this.group = group;
-        button = Labels.button("act-session", t("sessions.open"), this::open, "link");
+        button = Labels.button("act-session", t("sessions.open"), this::open);
         button.managedProperty().bind(button.visibleProperty());
         button.setVisible(false);
     }

@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.control.ChartData.Style;
 import dev.stationmaster.desktop.control.ChartData.Unit;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.LineChart;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.GroupWords;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
@@ -83,7 +84,7 @@ final class LagCharts {
         Series unacknowledged = new Series(t("group.chart.unacked"), color, parts.ackPending(), Style.PART);
         Series oldest = new Series(t("groups.oldest"), color, parts.oldestMillis(), Style.LINE);
         messages.show(new ChartData(
-                t("group.chart.messages", group),
+                t("group.chart.messages", GroupLabel.of(group)),
                 Unit.MESSAGES,
                 List.of(lag, unacknowledged),
                 events,
