@@ -3,9 +3,11 @@ package dev.stationmaster.desktop.feature.station;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.action.Action;
+import dev.stationmaster.desktop.action.CommandText;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupAdvice;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.masking.FieldMask;
@@ -98,10 +100,19 @@ final class SendMessage {
 
     private String command(Sending sending) {
         return arguments(model.name(), sending)
-                .flatMap(arguments -> desk.actions().command(Deed.of(Action.MESSAGE_SEND, arguments, () -> {})))
+                .flatMap(arguments -> sending.draft().topic().isEmpty()
+                        ? desk.actions().command(Deed.of(Action.MESSAGE_SEND, arguments, () -> {}))
+                        : Optional.of(topicCommand(arguments, desk.session().commandOptions())))
                 .filter(command -> command.length() <= COMMAND_LENGTH_MAX
                         && command.lines().count() <= 4)
                 .orElse("");
+    }
+
+    /// @param arguments those of [#arguments], of which the payload is the only operand
+    static String topicCommand(List<String> arguments, List<String> clusterOptions) {
+        List<String> options = new ArrayList<>(arguments);
+        String payload = options.remove(1);
+        return CommandText.of(new GroupAdvice.Command(List.of("produce"), List.of(payload), options), clusterOptions);
     }
 
     /// The arguments of the equivalent `produce` command. Empty where there is none: the command does not send to

@@ -25,11 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 class SendToTopicTest {
     @Test
     void aTopicReplacesTheStationAndTheKey(@TempDir Path folder) throws Exception {
-        List<TopicPublishRequest> sent = new CopyOnWriteArrayList<>();
+        List<TopicPublishRequest> published = new CopyOnWriteArrayList<>();
         PreviewLink link = new PreviewLink() {
             @Override
             public MqttPublishRequest.Published publish(TopicPublishRequest request) {
-                sent.add(request);
+                published.add(request);
                 return new MqttPublishRequest.Published("payments", 1, 1, false);
             }
         };
@@ -49,7 +49,7 @@ class SendToTopicTest {
             assertThat(key.isDisabled()).isTrue();
             console.act(send::fire);
 
-            assertThat(sent)
+            assertThat(published)
                     .singleElement()
                     .extracting(TopicPublishRequest::topic, TopicPublishRequest::retain)
                     .containsExactly("payments/d1/set", true);
@@ -61,7 +61,11 @@ class SendToTopicTest {
     void itsCommandNamesTheTopic() {
         MessageDraft draft = new MessageDraft("on", Map.of(), "", "id-1", 0, "", "lamp/set", true);
 
-        assertThat(SendMessage.arguments("orders", new Sending(draft, false, 1, 1)))
-                .contains(List.of("--topic=lamp/set", "on", "--header=msg-id=id-1", "--retain"));
+        List<String> arguments =
+                SendMessage.arguments("orders", new Sending(draft, false, 1, 1)).orElseThrow();
+
+        assertThat(SendMessage.topicCommand(arguments, List.of()))
+                .contains("produce on ", "--topic=lamp/set", "--retain")
+                .doesNotContain(" -- ", "orders");
     }
 }
