@@ -55,12 +55,14 @@ final class Lags {
                 continue;
             }
             for (GroupFigures group : station.groups()) {
+                // It is treated as gone, so its lag counts from when its client returns.
+                if (group.isOfflineSession()) {
+                    continue;
+                }
                 groups.add(new Reading(
                         station.name(),
                         group.name(),
-                        group.pausedMillis() == 0 && !group.isDelaying() && !group.isOfflineSession()
-                                ? (Long) group.lag()
-                                : null));
+                        group.pausedMillis() == 0 && !group.isDelaying() ? (Long) group.lag() : null));
             }
         }
         return new Look(groups, silent);
@@ -78,8 +80,6 @@ final class Lags {
             Long lag = reading.lag();
             if (lag != null) {
                 take(reading, lag, messages, seconds, nowMillis, notices);
-            } else {
-                behindSince.remove(reading.key());
             }
         }
         Predicate<String> isGone =

@@ -2,8 +2,16 @@ package dev.stationmaster.gateway.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.contract.Notice;
+import dev.stationmaster.gateway.watch.GroupFigures;
+import dev.stationmaster.gateway.watch.Picture;
+import dev.stationmaster.gateway.watch.Sample;
+import dev.stationmaster.gateway.watch.StationFigures;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -38,11 +46,15 @@ class LagsTest {
     }
 
     @Test
-    void timeInWhichLagIsMeantToGrowDoesNotCount() {
-        assertThat(at(0, 5_000L)).isEmpty();
-        assertThat(at(30, null)).isEmpty();
-        assertThat(at(90, 5_000L)).isEmpty();
-        assertThat(at(150, 5_000L)).hasSize(1);
+    void anOfflineMqttSessionIsNotRead() {
+        StationsReply.Station facts = Json.mapper().readValue("{\"name\":\"mqtt\"}", StationsReply.Station.class);
+        List<GroupFigures> groups = List.of(
+                new GroupFigures("mqtt-asleep", List.of(), false, NOW), new GroupFigures("mqtt-awake", List.of()));
+        StationFigures station = new StationFigures(facts, List.of(), groups, 0L, 0L, null, null);
+        Sample sample = new Sample(0, NOW, Optional.empty(), Optional.empty(), Map.of(), Map.of(), List.of());
+        Picture picture = new Picture(sample, Optional.empty(), 0, List.of(station), List.of(), Map.of(), Map.of());
+
+        assertThat(Lags.of(picture).groups()).extracting(Lags.Reading::group).containsExactly("mqtt-awake");
     }
 
     @Test

@@ -278,7 +278,7 @@ class EveryScreenTest extends WindowTest {
                 .allMatch(
                         id -> id.matches(
                                 "banner-partitions|(exchange|queue)-.*|logs-.*|doctor-.*|state-.*|setting-.*|word-.*|copy-command|(messages|stations)-columns|stations-star|schema-load|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
-                                        + "|more-letters|journey|letter-journey|compare|load-whole|messages-export|user-password)"));
+                                        + "|next-page|session-(connection|group-.*)|more-letters|journey|letter-journey|compare|load-whole|messages-export|user-password)"));
     }
 
     private void tabReachesEachButtonAndGoesRound(Place place) {
