@@ -47,7 +47,8 @@ class LagsTest {
 
     @Test
     void anOfflineMqttSessionIsNotRead() {
-        StationsReply.Station facts = Json.mapper().readValue("{\"name\":\"mqtt\"}", StationsReply.Station.class);
+        StationsReply.Station facts =
+                Json.mapper().readValue("{\"name\":\"mqtt\",\"partitions\":[]}", StationsReply.Station.class);
         List<GroupFigures> groups = List.of(
                 new GroupFigures("mqtt-asleep", List.of(), false, NOW), new GroupFigures("mqtt-awake", List.of()));
         StationFigures station = new StationFigures(facts, List.of(), groups, 0L, 0L, null, null);
