@@ -94,11 +94,14 @@ import dev.stationmaster.gateway.management.StationDefaultsRoutes;
 import dev.stationmaster.gateway.management.StationRoutes;
 import dev.stationmaster.gateway.management.StreamRoutes;
 import dev.stationmaster.gateway.management.TagRoutes;
+import dev.stationmaster.gateway.management.TopicRoutes;
 import dev.stationmaster.gateway.management.UserRoutes;
 import dev.stationmaster.gateway.message.ExportQuery;
+import dev.stationmaster.gateway.message.FieldReader;
 import dev.stationmaster.gateway.message.GoodMessages;
 import dev.stationmaster.gateway.message.MessageBrowser;
 import dev.stationmaster.gateway.message.MessageRemoval;
+import dev.stationmaster.gateway.message.MessageSchemas;
 import dev.stationmaster.gateway.message.MessagesQuery;
 import dev.stationmaster.gateway.message.PeekQuery;
 import dev.stationmaster.gateway.message.ScheduleAdmin;
@@ -120,6 +123,9 @@ import dev.stationmaster.gateway.station.StationHistoryQuery;
 import dev.stationmaster.gateway.station.StationQuery;
 import dev.stationmaster.gateway.station.StationsQuery;
 import dev.stationmaster.gateway.station.StreamEditor;
+import dev.stationmaster.gateway.topic.RetainedClearing;
+import dev.stationmaster.gateway.topic.TopicIndex;
+import dev.stationmaster.gateway.topic.TopicsQuery;
 import dev.stationmaster.gateway.undo.Undos;
 import dev.stationmaster.gateway.user.SignUp;
 import dev.stationmaster.gateway.user.UserAdmin;
@@ -251,6 +257,7 @@ final class Sites {
                                                 metadata.deadLetters(),
                                                 new GoodMessages(messages, metadata.deadLetters())::of))::addTo)
                 .with(new BucketRoutes(new Buckets(brokers.internal()))::addTo)
+                .with(topicRoutes(stations, shelf, clock)::addTo)
                 .with(new ExchangeRoutes(new Exchanges(brokers.internal(), watch::look))::addTo)
                 .with(history()::addTo)
                 .with(groups(groups, groupAdmin, messages, undos)::addTo)
@@ -273,6 +280,13 @@ final class Sites {
                 .with(new SettingsRoutes(settings, new CompanyLogo(metadata.settings()))::addTo)
                 .with(new IntegrationRoutes(watching.notifier().slack())::addTo)
                 .withOpenApi(VERSION);
+    }
+
+    private TopicRoutes topicRoutes(StationAdmin stations, MessageSchemas schemas, Clock clock) {
+        TopicIndex index = new TopicIndex(brokers.internal(), watching.watch()::look, clock);
+        return new TopicRoutes(
+                new TopicsQuery(index, name -> stations.find(name).map(station -> new FieldReader(schemas, station))),
+                new RetainedClearing(index));
     }
 
     private AttentionRoutes attentionRoutes(

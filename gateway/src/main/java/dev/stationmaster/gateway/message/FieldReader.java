@@ -19,7 +19,7 @@ public final class FieldReader {
     private final List<SchemaTerm> terms;
     private final Map<SchemaTerm, Refusal> missing = new ConcurrentHashMap<>();
 
-    FieldReader(MessageSchemas schemas, StationsReply.Station station) {
+    public FieldReader(MessageSchemas schemas, StationsReply.Station station) {
         this.schemas = schemas;
         terms = station.terms().stream()
                 .filter(term -> PayloadFields.isNeededBy(term.kind()))
@@ -57,7 +57,7 @@ public final class FieldReader {
                                 "the payload is truncated; open the full message to decode it"));
     }
 
-    Optional<PayloadFields> of(long storedNanos, byte[] payload) {
+    public Optional<PayloadFields> of(long storedNanos, byte[] payload) {
         return term(storedNanos).map(term -> read(term, payload));
     }
 

@@ -2,9 +2,11 @@ package dev.stationmaster.engine.leader;
 
 import dev.stationmaster.engine.browse.BrowseCalls;
 import dev.stationmaster.engine.browse.ScheduleListing;
+import dev.stationmaster.engine.browse.SubjectCalls;
 import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.ScheduleListRequest;
 import dev.stationmaster.engine.contract.ScheduleSendRequest;
+import dev.stationmaster.engine.contract.SubjectRequest;
 import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.PushDelivery;
 import dev.stationmaster.engine.delivery.QueueDelivery;
@@ -44,6 +46,7 @@ final class LeaderApi {
     /// Prefixes of the subjects whose last token is a stream.
     private static final List<String> OF_ONE_STREAM = List.of(
             BrowseRequest.SUBJECTS,
+            SubjectRequest.SUBJECTS,
             ScheduleListRequest.SUBJECTS,
             ScheduleSendRequest.SUBJECTS,
             ConsumerAdmin.SUBJECTS,
@@ -92,6 +95,8 @@ final class LeaderApi {
             answers.send(request.message().reply(), GroupStats.of(leader));
         } else if (subject.startsWith(BrowseRequest.SUBJECTS)) {
             pages.handle(request.message());
+        } else if (subject.startsWith(SubjectRequest.SUBJECTS)) {
+            new SubjectCalls(leader.partitions(), leader.router()).handle(request.message());
         } else if (subject.startsWith(ScheduleListRequest.SUBJECTS)) {
             new ScheduleListing(leader.partitions(), leader.router(), cluster.scheduleCheck())
                     .handle(request.message());

@@ -24,6 +24,7 @@ import dev.stationmaster.engine.stream.RemovalTrail;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamState;
 import dev.stationmaster.engine.stream.SubjectFilter;
+import dev.stationmaster.engine.stream.SubjectLookup;
 import dev.stationmaster.engine.stream.SubjectPage;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -572,6 +573,11 @@ public final class Partition implements PartitionView {
     @Override
     public SubjectPage subjects(String pattern, int offset, int limit) {
         return reads.subjects(pattern, offset, limit);
+    }
+
+    @Override
+    public SubjectLookup subjectLookup() {
+        return stream.subjectLookup();
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.stream.MessageTimers;
 import dev.stationmaster.engine.stream.RemovalTrail;
 import dev.stationmaster.engine.stream.StreamConfig;
+import dev.stationmaster.engine.stream.SubjectLookup;
 import dev.stationmaster.engine.stream.SubjectPage;
 import java.util.Collection;
 import java.util.List;
@@ -110,6 +111,10 @@ public interface PartitionView {
 
     /// Messages per subject that matches the pattern, ascending by subject.
     SubjectPage subjects(String pattern, int offset, int limit);
+
+    default SubjectLookup subjectLookup() {
+        throw new UnsupportedOperationException("stream " + config().name() + " has no index of subjects");
+    }
 
     /// Deleted sequences between first and last, ascending.
     List<Long> deleted();

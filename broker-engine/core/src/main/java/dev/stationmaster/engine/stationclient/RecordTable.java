@@ -62,6 +62,15 @@ public final class RecordTable {
     /// @param through pass it to get the next page
     public record Page(List<StoredRecord> records, long through, boolean isLast) {}
 
+    /// Some of the newest writes of each key. A deletion has an empty value.
+    ///
+    /// @param through pass it to get the next ones
+    /// @param last the newest revision
+    public record Writes(List<Write> writes, long through, long last) {}
+
+    /// @param timeMillis since 1970
+    public record Write(StoredRecord record, long timeMillis) {}
+
     /// Ranks the writes that follow from the messages of one log.
     ///
     /// @param source names the log, without spaces
@@ -117,6 +126,23 @@ public final class RecordTable {
                                 .toList(),
                         page.through(),
                         page.through() >= page.last()));
+    }
+
+    /// The writes after a revision, by ascending revision.
+    public CompletableFuture<Writes> writesAfter(long revision) {
+        StreamRef stream = stream();
+        if (stream == null) {
+            return CompletableFuture.completedFuture(new Writes(List.of(), 0, 0));
+        }
+        return services.reader()
+                .read(stream.id(), new ReadRequest(revision + 1, List.of(), PAGE_BYTES, 0))
+                .thenApply(page -> new Writes(
+                        page.messages().stream()
+                                .map(message -> new Write(
+                                        recordOf(message), TimeUnit.NANOSECONDS.toMillis(message.timeNanos())))
+                                .toList(),
+                        page.through(),
+                        page.last()));
     }
 
     /// That of the newest write; 0 if there was none. Asks the leader.

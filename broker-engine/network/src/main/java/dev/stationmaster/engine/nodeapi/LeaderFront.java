@@ -10,6 +10,8 @@ import dev.stationmaster.engine.contract.DeliveryEvents;
 import dev.stationmaster.engine.contract.ScheduleList;
 import dev.stationmaster.engine.contract.ScheduleListRequest;
 import dev.stationmaster.engine.contract.ScheduleSendRequest;
+import dev.stationmaster.engine.contract.SubjectReply;
+import dev.stationmaster.engine.contract.SubjectRequest;
 import dev.stationmaster.engine.group.GroupClient;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.message.Message;
@@ -27,6 +29,7 @@ public record LeaderFront(Router router, Directory directory, GroupClient groups
     /// Registers the calls; before clients connect.
     public void start() {
         serve(BrowseRequest.SUBJECTS, why -> BrowsePage.without(BrowsePage.Result.valueOf(why.name())));
+        serve(SubjectRequest.SUBJECTS, why -> SubjectReply.without(BrowsePage.Result.valueOf(why.name())));
         serve(ScheduleListRequest.SUBJECTS, why -> ScheduleList.without(BrowsePage.Result.valueOf(why.name())));
         serve(
                 ScheduleSendRequest.SUBJECTS,

@@ -167,6 +167,10 @@ final class MessageIndex {
         subjects.forEach(filter, entry -> action.accept(entry.subject, entry.count()));
     }
 
+    SubjectLookup subjectLookup() {
+        return new SubjectLookup(this, subjects, store);
+    }
+
     SubjectPage subjectPage(SubjectFilter filter, int offset, int limit) {
         return subjects.page(filter, offset, limit);
     }

@@ -180,6 +180,10 @@ public final class StreamState {
         index.forEachSubject(filter, action);
     }
 
+    public SubjectLookup subjectLookup() {
+        return index.subjectLookup();
+    }
+
     public SubjectPage subjectPage(SubjectFilter filter, int offset, int limit) {
         return index.subjectPage(filter, offset, limit);
     }

@@ -74,6 +74,10 @@ final class SubjectTable {
         return number == SubjectDictionary.ABSENT ? null : select(subject, number);
     }
 
+    Entry at(int number) {
+        return new Entry(dictionary.subject(number), number);
+    }
+
     private Entry select(String subject, int number) {
         Entry entry = new Entry(subject, number);
         latest = entry;

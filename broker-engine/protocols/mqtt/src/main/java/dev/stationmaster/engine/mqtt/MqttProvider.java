@@ -1,12 +1,15 @@
 package dev.stationmaster.engine.mqtt;
 
 import dev.stationmaster.engine.protocolserver.ChannelProvider;
+import dev.stationmaster.engine.protocolserver.ProtocolApi;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.protocolserver.ProtocolHost;
 import dev.stationmaster.engine.stationclient.TopicAddress;
+import java.util.Optional;
 
 /// Provides MQTT. Thread-safe.
 public final class MqttProvider extends ChannelProvider<MqttServer> {
+    private final ProtocolHost host;
     private final String anonymousUser;
     private final int inflightMax;
     private final long startNanos = System.nanoTime();
@@ -16,6 +19,7 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
     /// @param inflightMax unacknowledged deliveries to a client that cannot state a Receive Maximum
     public MqttProvider(ProtocolHost host, int port, String anonymousUser, int inflightMax) {
         super(host, "MQTT", port);
+        this.host = host;
         this.anonymousUser = anonymousUser;
         this.inflightMax = inflightMax;
     }
@@ -23,6 +27,12 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
     @Override
     public String name() {
         return "mqtt";
+    }
+
+    @Override
+    public void serve(ProtocolApi api) {
+        new RetainedApi(() -> host.hasTables(name()) ? Optional.of(server().retainedTable()) : Optional.empty())
+                .serve(api);
     }
 
     @Override
