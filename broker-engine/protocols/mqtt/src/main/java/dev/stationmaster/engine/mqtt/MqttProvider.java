@@ -33,6 +33,7 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
     public void serve(ProtocolApi api) {
         new RetainedApi(() -> host.hasTables(name()) ? Optional.of(server().retainedTable()) : Optional.empty())
                 .serve(api);
+        new PublishApi(() -> server().services()).serve(api);
     }
 
     @Override
