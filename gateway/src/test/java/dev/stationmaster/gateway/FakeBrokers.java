@@ -18,12 +18,15 @@ import dev.stationmaster.engine.contract.MovesReply;
 import dev.stationmaster.engine.contract.MqttPublishRequest;
 import dev.stationmaster.engine.contract.RebalanceRequest;
 import dev.stationmaster.engine.contract.ReplicasRequest;
+import dev.stationmaster.engine.contract.RetainedRequests;
 import dev.stationmaster.engine.contract.ScheduleList;
 import dev.stationmaster.engine.contract.ScheduleListRequest;
 import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.contract.StepDownRequest;
+import dev.stationmaster.engine.contract.SubjectReply;
+import dev.stationmaster.engine.contract.SubjectRequest;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerException.Kind;
 import dev.stationmaster.gateway.broker.BrokerLink;
@@ -282,6 +285,9 @@ public final class FakeBrokers implements Brokers {
                         streams.get(subject.substring(BrowseRequest.SUBJECTS.length())),
                         Json.mapper().treeToValue(body, BrowseRequest.class));
             }
+            if (subject.startsWith(SubjectRequest.SUBJECTS)) {
+                return SubjectReply.without(BrowsePage.Result.READ);
+            }
             if (subject.startsWith(ScheduleListRequest.SUBJECTS)) {
                 return schedules(
                         subject.substring(ScheduleListRequest.SUBJECTS.length()),
@@ -306,6 +312,7 @@ public final class FakeBrokers implements Brokers {
                 case AmqpRequests.EXPORT -> AmqpDefinitions.NONE;
                 case AmqpRequests.ROLE_PREFIX -> new AmqpRequests.RolePrefix("", "vhost.");
                 case MqttPublishRequest.SUBJECT -> new MqttPublishRequest.Published("mqtt", 1, 1, false);
+                case RetainedRequests.CHANGES -> new RetainedRequests.Changes(List.of(), 0, 0);
                 case ExchangeRequests.GRAPH -> NO_EXCHANGES;
                 case ExchangeRequests.ROUTE, ExchangeRequests.SEND -> new ExchangeRoute(NO_EXCHANGES, 0, "", List.of());
                 case "$SM.API.GROUP.STATS.r1-1" -> statsReply();

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.contract;
 
+import dev.stationmaster.engine.message.MessageTopics;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,4 +17,6 @@ public record TopicDetail(
         long messages,
         @Nullable TopicValue last,
         @Nullable TopicValue retained,
-        List<String> numericFields) {}
+        List<String> numericFields) {
+    public static final String DEFAULT_STATION = MessageTopics.DEFAULT_STATION;
+}

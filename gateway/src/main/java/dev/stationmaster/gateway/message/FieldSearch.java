@@ -4,8 +4,10 @@ import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.filter.Candidate;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
+import dev.stationmaster.engine.message.MessageTopics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// A search through fields that only a schema can read. Brokers have the version in force alone, so messages are
 /// fetched and looked through here, a piece at a time.
@@ -31,6 +33,11 @@ record FieldSearch(PartitionReader partition, FieldReader fields, MessageFilter 
         @Override
         public String subject() {
             return message.stored().subject();
+        }
+
+        @Override
+        public Optional<String> topic() {
+            return MessageTopics.ofSubject(subject());
         }
 
         @Override

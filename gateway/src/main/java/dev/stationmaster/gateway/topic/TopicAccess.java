@@ -2,9 +2,9 @@ package dev.stationmaster.gateway.topic;
 
 import dev.stationmaster.engine.contract.RetainedRequests;
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.message.MessageTopics;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.watch.Picture;
-import dev.stationmaster.metadata.TopicRules;
 import java.util.function.BiPredicate;
 
 /// A caller's rights on topics, by the stations that exist now. Immutable.
@@ -30,7 +30,7 @@ final class TopicAccess {
         boolean isStation = !StationsReply.isStream(first)
                 && picture.byName().containsKey(first)
                 && picture.queues().of(first).isEmpty();
-        return isStation ? first : TopicRules.DEFAULT_STATION;
+        return isStation ? first : MessageTopics.DEFAULT_STATION;
     }
 
     boolean mayReadSomeOf(String station) {

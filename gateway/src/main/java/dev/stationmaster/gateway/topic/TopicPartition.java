@@ -1,8 +1,8 @@
 package dev.stationmaster.gateway.topic;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.message.MessageTopics;
 import dev.stationmaster.engine.message.TopicKeys;
-import dev.stationmaster.metadata.TopicRules;
 import java.util.Optional;
 
 /// A partition of a station, and how its subjects stand for topics. Immutable.
@@ -19,12 +19,7 @@ record TopicPartition(String station, int number, String stream, String id, Stri
 
     /// Empty for a subject without a topic key, or with one that MQTT cannot express.
     Optional<String> topicOf(String subject) {
-        if (!subject.startsWith(BEFORE_KEY, stream.length())) {
-            return Optional.empty();
-        }
-        String key = TopicKeys.fromTokens(subject.substring(stream.length() + BEFORE_KEY.length()));
-        String topic = isDefault() ? key : station + "/" + key;
-        return TopicSelection.isTopic(topic) ? Optional.of(topic) : Optional.empty();
+        return MessageTopics.ofSubject(station, subject).filter(TopicSelection::isTopic);
     }
 
     String subjectOf(String topic) {
@@ -36,6 +31,6 @@ record TopicPartition(String station, int number, String stream, String id, Stri
     }
 
     private boolean isDefault() {
-        return station.equals(TopicRules.DEFAULT_STATION);
+        return station.equals(MessageTopics.DEFAULT_STATION);
     }
 }

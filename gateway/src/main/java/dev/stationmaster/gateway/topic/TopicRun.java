@@ -1,18 +1,19 @@
 package dev.stationmaster.gateway.topic;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
-import java.nio.charset.StandardCharsets;
 
 /// Distinct topics in [TopicOrder], without an object for each. Immutable.
 ///
-/// A block holds up to 128 topics, each as `shared:u16 | length:u16 | UTF-8 bytes`, where `shared` bytes are those of the
+/// A block holds up to 128 topics, each as `shared:u16 | length:u16 | UTF-8 bytes`, where `shared` bytes are those of
+/// the
 /// topic before it.
 final class TopicRun {
     /// No character takes more than three bytes.
@@ -44,7 +45,7 @@ final class TopicRun {
             previous = topic;
         }
         seal(block);
-        this.bytes = blocks.stream().mapToLong(sealed -> sealed.length).sum();
+        this.bytes = blocks.stream().mapToLong(full -> full.length).sum();
     }
 
     private static void writeShort(ByteArrayOutputStream out, int value) {

@@ -60,6 +60,7 @@ final class Screens {
             new Place.Users(),
             new Place.Connections(),
             Place.Exchanges.ALL,
+            Place.Topics.ALL,
             new Place.Activity(),
             new Place.Connect(),
             new Place.Settings());

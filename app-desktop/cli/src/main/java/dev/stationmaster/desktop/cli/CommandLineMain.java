@@ -58,6 +58,7 @@ import tools.jackson.databind.json.JsonMapper;
             UserCommand.class,
             ConnectionCommand.class,
             ExchangeCommand.class,
+            TopicCommand.class,
             AuditCommand.class,
             OpenCommand.class,
             ProduceCommand.class,

@@ -100,6 +100,8 @@ public interface ConsoleLink {
 
     ExchangesLink exchanges();
 
+    TopicsLink topics();
+
     MqttPublishRequest.Published publish(TopicPublishRequest request);
 
     ClusterView cluster();

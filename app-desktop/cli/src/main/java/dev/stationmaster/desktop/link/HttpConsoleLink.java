@@ -114,6 +114,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public TopicsLink topics() {
+        return new HttpTopicsLink(api);
+    }
+
+    @Override
     public ClusterView cluster() {
         return api.send(ClusterEndpoints.GET.call());
     }

@@ -53,6 +53,8 @@ import dev.stationmaster.desktop.feature.station.StationScreens;
 import dev.stationmaster.desktop.feature.stations.StationDeeds;
 import dev.stationmaster.desktop.feature.stations.StationsModel;
 import dev.stationmaster.desktop.feature.stations.StationsScreen;
+import dev.stationmaster.desktop.feature.topics.TopicsModel;
+import dev.stationmaster.desktop.feature.topics.TopicsScreen;
 import dev.stationmaster.desktop.feature.users.UsersModel;
 import dev.stationmaster.desktop.feature.users.UsersScreen;
 import dev.stationmaster.desktop.i18n.StationName;
@@ -222,6 +224,13 @@ final class ConsoleScreens {
             case Place.Exchanges exchanges ->
                 new ExchangesScreen(
                         desk, life, new ExchangesModel(exchanges, desk.session()::link, desk.runner(), clock), clock);
+            case Place.Topics topics ->
+                new TopicsScreen(
+                        desk,
+                        life,
+                        new TopicsModel(topics, desk.session()::link, desk.runner(), clock),
+                        stationScreens::sendToTopic,
+                        clock);
             case Place.Settings() -> new SettingsScreen(desk, life, notifying(), loginItem);
         };
     }

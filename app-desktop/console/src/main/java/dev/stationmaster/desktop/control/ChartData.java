@@ -3,12 +3,15 @@ package dev.stationmaster.desktop.control;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.TopicText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What a [LineChart] shows. Samples are addressed by `stepsAgo`, which is 0 for the newest. Immutable.
@@ -22,7 +25,9 @@ public record ChartData(String name, Unit unit, List<Series> series, List<Event>
     public enum Unit {
         MESSAGES,
         PER_SECOND,
-        MILLISECONDS;
+        MILLISECONDS,
+        /// A measurement of any sign. Its axis follows the values instead of starting at 0.
+        VALUE;
 
         String format(@Nullable Double value) {
             if (value == null) {
@@ -32,6 +37,7 @@ public record ChartData(String name, Unit unit, List<Series> series, List<Event>
                 case MESSAGES -> Figures.count(Math.round(value));
                 case PER_SECOND -> Figures.rate(value) + "/s";
                 case MILLISECONDS -> Figures.span(Math.round(value));
+                case VALUE -> TopicText.number(value);
             };
         }
     }
@@ -58,10 +64,11 @@ public record ChartData(String name, Unit unit, List<Series> series, List<Event>
         }
 
         double maximum() {
-            return values.stream()
-                    .mapToDouble(value -> value == null ? 0 : value)
-                    .max()
-                    .orElse(0);
+            return known().max().orElse(0);
+        }
+
+        DoubleStream known() {
+            return values.stream().flatMap(Stream::ofNullable).mapToDouble(Double::doubleValue);
         }
     }
 

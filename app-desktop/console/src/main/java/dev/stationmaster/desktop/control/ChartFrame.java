@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.theme.Fonts;
 import dev.stationmaster.desktop.theme.Palette;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import javafx.geometry.Rectangle2D;
 import javafx.geometry.VPos;
 import javafx.scene.canvas.GraphicsContext;
@@ -38,7 +39,7 @@ final class ChartFrame {
     private final double width;
     private final boolean isTall;
     private final boolean hasTimeLabels;
-    private final double ceiling;
+    private final ValueAxis values;
     private final Rectangle2D plot;
 
     /// @param gutter the width of the value labels; see [#gutter]
@@ -48,7 +49,7 @@ final class ChartFrame {
         this.width = width;
         this.isTall = height >= TALL;
         this.hasTimeLabels = hasTimeLabels;
-        this.ceiling = ceiling(data);
+        this.values = valueAxis(data);
         double top = ROW + GAP + (isTall ? ROW : GAP);
         double left = MARGIN + gutter;
         double bottom = height - (hasTimeLabels ? ROW + 2 : GAP);
@@ -57,11 +58,22 @@ final class ChartFrame {
 
     /// The width that the value labels of a chart need.
     static double gutter(ChartData data) {
-        double ceiling = ceiling(data);
-        double widest = Math.max(
-                Ellipsis.width(data.unit().format(ceiling), Fonts.mono(10)),
-                Ellipsis.width(data.unit().format(ceiling / 2), Fonts.mono(10)));
+        ValueAxis values = valueAxis(data);
+        double widest = DoubleStream.of(values.floor(), values.middle(), values.ceiling())
+                .map(value -> Ellipsis.width(label(data, value), Fonts.mono(10)))
+                .max()
+                .orElse(0);
         return Math.max(GUTTER_MIN, widest + GAP);
+    }
+
+    private static String label(ChartData data, double value) {
+        return value == 0 ? "0" : data.unit().format(value);
+    }
+
+    private static ValueAxis valueAxis(ChartData data) {
+        return data.unit() == ChartData.Unit.VALUE
+                ? ValueAxis.around(data.series().stream().flatMapToDouble(ChartData.Series::known))
+                : new ValueAxis(0, ceiling(data));
     }
 
     /// A round value a little above the maximum.
@@ -94,7 +106,7 @@ final class ChartFrame {
     }
 
     double y(double value) {
-        return plot.getMaxY() - value / ceiling * plot.getHeight();
+        return plot.getMaxY() - values.fraction(value) * plot.getHeight();
     }
 
     long timeAt(double x) {
@@ -114,7 +126,7 @@ final class ChartFrame {
         CanvasText.draw(graphics, data.name(), MARGIN, GAP + ROW / 2, legendLeft - MARGIN);
         if (data.samples() == 0) {
             style(graphics, palette, "faint", Fonts.text(12), TextAlignment.CENTER);
-            CanvasText.draw(graphics, t("chart.nothing"), width / 2, y(ceiling / 2));
+            CanvasText.draw(graphics, t("chart.nothing"), width / 2, y(values.middle()));
             return;
         }
         drawValueAxis(graphics, palette);
@@ -149,9 +161,11 @@ final class ChartFrame {
     private void drawValueAxis(GraphicsContext graphics, Palette palette) {
         style(graphics, palette, "muted", Fonts.mono(10), TextAlignment.RIGHT);
         graphics.setStroke(palette.get("border"));
-        for (double value : isTall ? List.of(0.0, ceiling / 2, ceiling) : List.of(0.0, ceiling)) {
+        for (double value : isTall
+                ? List.of(values.floor(), values.middle(), values.ceiling())
+                : List.of(values.floor(), values.ceiling())) {
             graphics.strokeLine(plot.getMinX(), snap(y(value)), plot.getMaxX(), snap(y(value)));
-            CanvasText.draw(graphics, value == 0 ? "0" : data.unit().format(value), plot.getMinX() - GAP, y(value));
+            CanvasText.draw(graphics, label(data, value), plot.getMinX() - GAP, y(value));
         }
     }
 

@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.beans.property.ListProperty;
@@ -35,6 +36,7 @@ public final class DataTable<T> extends TableView<T> {
     private final ListProperty<T> rows = new SimpleListProperty<>();
     private final ReadOnlyLongWrapper hiddenColumns = new ReadOnlyLongWrapper();
     private Supplier<List<MenuItem>> ownMenuItems = List::of;
+    private BooleanSupplier isLoaded = () -> true;
 
     DataTable() {
         setColumnResizePolicy(sizer);
@@ -63,6 +65,11 @@ public final class DataTable<T> extends TableView<T> {
         ownMenuItems = items;
     }
 
+    /// For a table that loads only the rows in view: it is not copied or saved while some are missing.
+    public void setLoaded(BooleanSupplier hasAllRows) {
+        isLoaded = hasAllRows;
+    }
+
     /// The items of the context menu.
     public List<MenuItem> menuItems() {
         Menu columns = new Menu(t("tables.columns"));
@@ -71,8 +78,8 @@ public final class DataTable<T> extends TableView<T> {
         List<MenuItem> items = new ArrayList<>(ownMenuItems.get());
         items.addAll(List.of(
                 item("copy-selection", !getSelectionModel().isEmpty(), this::copySelection),
-                item("copy", true, this::copyAll),
-                item("save", true, this::saveAll),
+                item("copy", isLoaded.getAsBoolean(), this::copyAll),
+                item("save", isLoaded.getAsBoolean(), this::saveAll),
                 columns,
                 item("reset-widths", sizer.hasUserWidths(), sizer::reset)));
         return items;
@@ -112,11 +119,15 @@ public final class DataTable<T> extends TableView<T> {
     }
 
     public void copyAll() {
-        export(TableExportEvent.COPY, getItems());
+        if (isLoaded.getAsBoolean()) {
+            export(TableExportEvent.COPY, getItems());
+        }
     }
 
     public void saveAll() {
-        export(TableExportEvent.SAVE, getItems());
+        if (isLoaded.getAsBoolean()) {
+            export(TableExportEvent.SAVE, getItems());
+        }
     }
 
     ColumnSizer<T> sizer() {

@@ -16,7 +16,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
-/// A live time chart with a crosshair for mouse and keyboard. The value axis starts at 0, and gaps stay open.
+/// A live time chart with a crosshair for mouse and keyboard. Gaps stay open.
 public final class LineChart extends CanvasControl {
     private static final double THICKNESS = 1.8;
 

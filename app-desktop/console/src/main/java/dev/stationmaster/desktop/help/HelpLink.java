@@ -37,6 +37,7 @@ public record HelpLink(String path, String anchor) {
                     case Place.Connections _, Place.RefusedConnections _, Place.ClosedConnections _ ->
                         "docs/console.md#connections";
                     case Place.Exchanges _ -> "docs/console.md#exchanges";
+                    case Place.Topics _ -> "docs/console.md#topics";
                     case Place.Settings _ -> "docs/console.md#settings";
                 });
     }

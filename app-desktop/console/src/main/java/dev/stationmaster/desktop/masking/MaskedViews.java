@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.masking;
 
 import dev.stationmaster.desktop.link.ConsoleLink;
+import dev.stationmaster.desktop.link.TopicsLink;
 import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.JourneyView;
@@ -83,6 +84,7 @@ public final class MaskedViews {
             case MendPreview preview ->
                 new MendPreview(preview.samples().stream().map(this::sample).toList());
             case PayloadFields fields -> fields(fields);
+            case TopicsLink topics -> new MaskedTopics(topics, mask, this);
             case null, default -> response;
         };
     }
@@ -255,7 +257,7 @@ public final class MaskedViews {
     }
 
     /// The bytes of a Protobuf or Avro message are replaced by its masked fields.
-    private String payload(String base64, @Nullable PayloadFields fields) {
+    String payload(String base64, @Nullable PayloadFields fields) {
         String json = fields == null ? null : fields.json();
         if (json != null && !mask.json(json).equals(json)) {
             return encode(mask.json(json));
@@ -264,7 +266,8 @@ public final class MaskedViews {
                 .encodeToString(mask.payload(Base64.getDecoder().decode(base64)));
     }
 
-    private @Nullable PayloadFields fields(@Nullable PayloadFields fields) {
+    @Nullable
+    PayloadFields fields(@Nullable PayloadFields fields) {
         return fields == null || fields.json() == null
                 ? fields
                 : new PayloadFields(
@@ -276,7 +279,7 @@ public final class MaskedViews {
                         fields.position());
     }
 
-    private static String encode(String text) {
+    static String encode(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 }

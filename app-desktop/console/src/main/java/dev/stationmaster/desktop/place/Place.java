@@ -116,6 +116,15 @@ public sealed interface Place {
         public static final Exchanges ALL = new Exchanges("", "");
     }
 
+    /// The tree of MQTT topics.
+    ///
+    /// @param filter `""` for all
+    /// @param topic the selected one; `""` for none
+    /// @param retained whether only the retained messages are shown
+    record Topics(String filter, String topic, boolean retained) implements Place {
+        public static final Topics ALL = new Topics("", "", false);
+    }
+
     /// The clients that the nodes recently refused.
     record RefusedConnections() implements Place {}
 
@@ -138,6 +147,7 @@ public sealed interface Place {
         USERS(Glyph.USER, new Users()),
         CONNECTIONS(Glyph.CONNECTIONS, new Connections()),
         EXCHANGES(Glyph.EXCHANGES, Exchanges.ALL),
+        TOPICS(Glyph.TOPICS, Topics.ALL),
         SETTINGS(Glyph.SETTINGS, new Settings());
 
         private final Glyph glyph;
@@ -189,6 +199,7 @@ public sealed interface Place {
             case Connections(var _) -> Entry.CONNECTIONS;
             case RefusedConnections(), ClosedConnections() -> Entry.CONNECTIONS;
             case Exchanges(var _, var _) -> Entry.EXCHANGES;
+            case Topics _ -> Entry.TOPICS;
             case Settings() -> Entry.SETTINGS;
         };
     }
@@ -264,6 +275,11 @@ public sealed interface Place {
                 Address host = vhost.isEmpty() ? all : all.with("vhost", vhost);
                 yield filter.isEmpty() ? host : host.with("filter", filter);
             }
+            case Topics(var filter, var topic, var retained) -> {
+                Address all = retained ? Address.of("topics").with("retained", "true") : Address.of("topics");
+                Address matching = filter.isEmpty() ? all : all.with("filter", filter);
+                yield topic.isEmpty() ? matching : matching.with("topic", topic);
+            }
             case Settings() -> Address.of("settings");
         };
         return address.toString();
@@ -297,6 +313,11 @@ public sealed interface Place {
                         Optional.of(new Exchanges(
                                 address.parameters().getOrDefault("vhost", ""),
                                 address.parameters().getOrDefault("filter", "")));
+                    case "topics" ->
+                        Optional.of(new Topics(
+                                address.parameters().getOrDefault("filter", ""),
+                                address.parameters().getOrDefault("topic", ""),
+                                "true".equals(address.parameters().get("retained"))));
                     case "settings" -> Optional.of(new Settings());
                     default -> Optional.empty();
                 };

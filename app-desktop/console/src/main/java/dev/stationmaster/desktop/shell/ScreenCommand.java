@@ -104,6 +104,8 @@ record ScreenCommand(
                         each(action, Scope.OBJECT_STORE, ScreenCommand::store, Trigger.SELECT);
                     case USER_ADD, PERSON_ADD -> at(action, new Place.Users(), Trigger.RUN);
                     case USER_ROLE, USER_PASSWORD, USER_REMOVE -> at(action, new Place.Users(), Trigger.SELECT);
+                    case TOPIC_SEND -> at(action, Place.Topics.ALL, Trigger.RUN);
+                    case RETAINED_CLEAR -> at(action, Place.Topics.ALL, Trigger.SELECT);
                     case EXCHANGE_SEND -> at(action, Place.Exchanges.ALL, Trigger.RUN);
                     case CONNECTION_CLOSE -> at(action, new Place.Connections(), Trigger.SELECT);
                     case LETTERS_RESEND, LETTERS_MOVE, LETTERS_FIX, LETTERS_DROP -> at(action, LETTERS, Trigger.SELECT);

@@ -39,6 +39,8 @@ class PlaceTest {
                 new Place.Connect(),
                 new Place.Connections(),
                 Place.Exchanges.ALL,
+                Place.Topics.ALL,
+                new Place.Topics("home/+/a b#", "/home//ü&x=1", true),
                 new Place.Exchanges("/shop eu", "order.#"),
                 new Place.Connections("member:pay/fraud/fraud-1 node:2"),
                 new Place.RefusedConnections(),

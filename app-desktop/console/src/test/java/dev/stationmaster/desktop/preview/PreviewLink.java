@@ -104,6 +104,7 @@ public class PreviewLink implements ConsoleLink {
 
     private final PreviewConnections connections = new PreviewConnections();
     private final PreviewExchanges exchanges = new PreviewExchanges(this::answer);
+    private final PreviewTopics topics = new PreviewTopics(this::answer);
 
     private final PreviewLetters letters = new PreviewLetters();
     /// Every time of the preview stands relative to this moment.
@@ -580,6 +581,11 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public PreviewExchanges exchanges() {
         return exchanges;
+    }
+
+    @Override
+    public PreviewTopics topics() {
+        return topics;
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.stationmaster.desktop.feature.cluster.ClusterScreen;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.PreviewDrills;
 import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.desktop.preview.PreviewTopics;
 import dev.stationmaster.gateway.contract.GroupsView;
 import java.io.IOException;
 import java.time.Duration;
@@ -77,6 +78,7 @@ class EveryScreenTest extends WindowTest {
             new Place.Connections("station:orders"),
             new Place.RefusedConnections(),
             Place.Exchanges.ALL,
+            new Place.Topics("", PreviewTopics.CLIMATE, false),
             new Place.Settings());
 
     private final List<String> faults = new ArrayList<>();

@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.preview.PreviewAttention;
 import dev.stationmaster.desktop.preview.PreviewBuckets;
 import dev.stationmaster.desktop.preview.PreviewDrills;
 import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.desktop.preview.PreviewTopics;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.shots.TextAudit;
 import dev.stationmaster.testing.IntegrationTest;
@@ -113,6 +114,8 @@ public class TruncatedTextTest {
             case "sequence" -> 12_377L;
             case "from" -> "newest";
             case "process" -> "";
+            case "topic" -> PreviewTopics.CLIMATE;
+            case "retained" -> false;
             case "atMillis" -> 0L;
             case "where", "filter", "vhost" -> "";
             default -> throw new AssertionError("Add an example for " + part + " of " + place);

@@ -29,6 +29,14 @@ public final class MessageTopics {
                 : Optional.empty();
     }
 
+    /// The same for the station whose partition the subject names.
+    public static Optional<String> ofSubject(String subject) {
+        int dollar = subject.indexOf('$');
+        return dollar < 0
+                ? Optional.empty()
+                : ofSubject(subject.substring(0, dollar).replace('#', '.'), subject);
+    }
+
     /// Why nothing can be published to the topic; `""` if something can.
     public static String publishProblem(String topic) {
         int bytes = topic.getBytes(StandardCharsets.UTF_8).length;

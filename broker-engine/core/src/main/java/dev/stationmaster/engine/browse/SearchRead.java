@@ -7,6 +7,7 @@ import dev.stationmaster.engine.contract.filter.Candidate;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
+import dev.stationmaster.engine.message.MessageTopics;
 import dev.stationmaster.engine.partition.MessageHead;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.storage.DamagedRecordException;
@@ -14,6 +15,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /// One page of messages that match a filter, on the way: each [#turn] reads a piece on the group loop, then [#sift]
 /// looks through it on another thread. The page ends after [BrowseRequest#SEARCH] too. A station's pending schedules
@@ -31,6 +33,11 @@ final class SearchRead {
         @Override
         public String subject() {
             return head.message().subject();
+        }
+
+        @Override
+        public Optional<String> topic() {
+            return MessageTopics.ofSubject(subject());
         }
 
         @Override

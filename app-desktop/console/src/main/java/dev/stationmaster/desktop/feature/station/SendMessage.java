@@ -35,6 +35,7 @@ final class SendMessage {
     private final MessagesModel messages;
     private final SavedMessages saved;
     private final boolean isStream;
+    private boolean showsSent = true;
 
     SendMessage(Desk desk, StationModel model, MessagesModel messages) {
         this.desk = desk;
@@ -46,15 +47,27 @@ final class SendMessage {
 
     /// Starts from the message that was sent last.
     void compose() {
+        compose(
+                saved.last().orElseGet(() -> MessageDraft.of(t("station.send.sample"))),
+                t("station.send.title", StationName.of(model.name())));
+    }
+
+    /// Starts from the draft, and does not go to the sent message.
+    void composeInPlace(MessageDraft draft) {
+        showsSent = false;
+        compose(draft, t("action.topic-send"));
+    }
+
+    private void compose(MessageDraft draft, String title) {
         Label command = Labels.paragraph("", "mono", "tone-text-accent");
         command.setId("send-command");
         Lifetime life = desk.dialogs().nextLifetime();
-        MessageFields fields = fields(life, saved.last().orElseGet(() -> MessageDraft.of(t("station.send.sample"))));
+        MessageFields fields = fields(life, draft);
         new SendDialog(desk, life, saved, fields, sending -> command.setText(command(sending)), (sending, failed) -> {
                     saved.sent(sending.draft());
                     send(sending, failed);
                 })
-                .show(t("station.send.title", StationName.of(model.name())), true, command);
+                .show(title, true, command);
     }
 
     /// Starts from a stored message, without its ID: with that, the new message would be dropped as a duplicate.
@@ -173,10 +186,12 @@ final class SendMessage {
         } else {
             desk.notices().done(describe(schedules(sending) ? "station.scheduled" : "station.sent", stored));
         }
-        if (!schedules(sending) && stored.station().equals(model.name())) {
+        if (showsSent && !schedules(sending) && stored.station().equals(model.name())) {
             messages.showNewest(stored.partition(), stored.sequence());
         }
-        desk.navigator().go(destination(sending, stored.station()));
+        if (showsSent) {
+            desk.navigator().go(destination(sending, stored.station()));
+        }
     }
 
     /// The tab that shows what was sent.

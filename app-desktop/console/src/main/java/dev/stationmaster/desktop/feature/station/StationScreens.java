@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.desktop.shell.TabScreen;
+import dev.stationmaster.desktop.traffic.MessageDraft;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Function;
@@ -84,6 +85,12 @@ public final class StationScreens {
                 StationScreen.Tab.ORDERING,
                 content,
                 clock);
+    }
+
+    /// Opens the send dialog for an MQTT topic of the station, and stays on the current screen.
+    public void sendToTopic(String station, MessageDraft draft) {
+        Models models = models(station);
+        new SendMessage(desk, models.station, models.messages).composeInPlace(draft);
     }
 
     /// Opens the messages of a station with a new one chosen.

@@ -21,6 +21,11 @@ record ViewedMessage(Message message) implements Candidate {
     }
 
     @Override
+    public Optional<String> topic() {
+        return Optional.of(message.topic()).filter(topic -> !topic.isEmpty());
+    }
+
+    @Override
     public long storedNanos() {
         return Duration.ofMillis(message.storedMillis()).toNanos();
     }

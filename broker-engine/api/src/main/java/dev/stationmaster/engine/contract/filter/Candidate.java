@@ -14,6 +14,11 @@ public interface Candidate {
     /// What it was published to.
     String subject();
 
+    /// Its MQTT topic, if it has one.
+    default Optional<String> topic() {
+        return Optional.empty();
+    }
+
     long storedNanos();
 
     /// Bytes of headers and payload.

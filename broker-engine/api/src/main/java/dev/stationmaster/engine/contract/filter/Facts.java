@@ -39,6 +39,9 @@ final class Facts {
 
     /// AMQP's properties and its headers that are not text are no plain headers.
     private List<Value> header(String name) {
+        if (name.equals(MessageFilter.TOPIC_HEADER) && message.topic().isPresent()) {
+            return List.of(Value.of(message.topic().orElseThrow()));
+        }
         List<String> plain = message.header(name);
         if (!plain.isEmpty()) {
             return plain.stream().map(Value::of).toList();

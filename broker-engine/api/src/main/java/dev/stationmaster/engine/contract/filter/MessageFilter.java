@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
 /// A field holds a comparison when one of its values does. A message that lacks the field holds none, not even `!=`.
 /// Immutable.
 public final class MessageFilter {
+    /// A header that stands for the MQTT topic. `topic` alone is a field of the body.
+    static final String TOPIC_HEADER = "mqtt.topic";
+
     /// What one comparison finds in a message.
     ///
     /// @param text the comparison as it can be typed
@@ -56,6 +59,11 @@ public final class MessageFilter {
     /// How a field of the body is typed: `amount`, or `body.size` where the word alone says something else.
     public static String bodyField(String name) {
         return new Field(Field.Kind.BODY, List.of(name)).toString();
+    }
+
+    /// The filter for the messages of one MQTT topic.
+    public static String ofTopic(String topic) {
+        return "headers." + TOPIC_HEADER + " = " + Literal.quoted(topic);
     }
 
     public boolean matches(Candidate message) {

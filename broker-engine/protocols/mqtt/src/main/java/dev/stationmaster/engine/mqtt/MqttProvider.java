@@ -31,7 +31,9 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
 
     @Override
     public void serve(ProtocolApi api) {
-        new RetainedApi(() -> host.hasTables(name()) ? Optional.of(server().retainedTable()) : Optional.empty())
+        new RetainedApi(() -> host.hasTables(name())
+                        ? Optional.of(server().services().stations().table(RetainedMessages.TABLE))
+                        : Optional.empty())
                 .serve(api);
         new PublishApi(() -> server().services()).serve(api);
     }

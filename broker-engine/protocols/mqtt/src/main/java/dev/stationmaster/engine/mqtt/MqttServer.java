@@ -3,7 +3,6 @@ package dev.stationmaster.engine.mqtt;
 import dev.stationmaster.engine.protocolserver.ChannelServer;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.stationclient.Presence;
-import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationServices;
 import io.netty.channel.Channel;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -51,10 +50,6 @@ public final class MqttServer implements ChannelServer {
     public void accept(Channel channel) {
         announce();
         new MqttConnection(services, channel).install();
-    }
-
-    RecordTable retainedTable() {
-        return services.stations().table(RetainedMessages.TABLE);
     }
 
     /// Not at creation: a server also exists only to sweep the default station, which other protocols use too.

@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.mqtt;
 
-
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
