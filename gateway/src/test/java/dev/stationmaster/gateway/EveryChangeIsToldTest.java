@@ -15,6 +15,7 @@ import dev.stationmaster.gateway.api.ScheduleEndpoints;
 import dev.stationmaster.gateway.api.SessionEndpoints;
 import dev.stationmaster.gateway.api.SettingsEndpoints;
 import dev.stationmaster.gateway.api.StationEndpoints;
+import dev.stationmaster.gateway.api.TopicEndpoints;
 import dev.stationmaster.gateway.contract.ActivityView;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.endpoint.AuditEvent;
@@ -71,6 +72,7 @@ class EveryChangeIsToldTest {
     static {
         String letters = "{\"ids\":[{letter}]}";
         example("POST /api/console/nodes/{node}/{action}", "/api/console/nodes/1/stop", "", "Node 1: stop");
+        example(TopicEndpoints.CLEAR, "{\"filter\":\"home/#\"}", "Cleared the retained messages of 'home/#'");
         example(ScaleEndpoints.SCALE, "{\"nodes\":3}", "Started scaling the cluster to 3 nodes");
         example(
                 ConnectionEndpoints.DISCONNECT,
