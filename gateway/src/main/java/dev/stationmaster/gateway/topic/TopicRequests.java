@@ -10,7 +10,7 @@ import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /// The requests about topics to the brokers. Thread-safe; they block, and fail with a [Refusal] of kind `UNAVAILABLE`.
@@ -35,12 +35,12 @@ record TopicRequests(BrokerLink link) {
                         RetainedRequests.Changes.class);
     }
 
-    Map<String, byte[]> retainedPayloads(List<RetainedRequests.Change> messages, int bytesMax) {
+    List<RetainedRequests.Head> retainedPayloads(Set<String> topics, int bytesMax) {
         JsonNode response =
-                retained(RetainedRequests.READ, new RetainedRequests.Read(revisions(messages), bytesMax), READ_TIMEOUT);
+                retained(RetainedRequests.READ, new RetainedRequests.Read(List.copyOf(topics), bytesMax), READ_TIMEOUT);
         return Json.mapper()
                 .treeToValue(response, RetainedRequests.Payloads.class)
-                .byTopic();
+                .messages();
     }
 
     void clearRetained(List<RetainedRequests.Change> messages) {

@@ -128,15 +128,15 @@ record TopicValues(TopicRequests requests) {
     }
 
     private Map<String, TopicValue> readRetained(List<RetainedRequests.Change> messages, int bytesMax) {
-        Map<String, byte[]> payloads = requests.retainedPayloads(messages, bytesMax);
-        Map<String, TopicValue> values = new HashMap<>();
-        for (RetainedRequests.Change message : messages) {
-            byte[] payload = payloads.get(message.topic());
-            if (payload != null) {
-                values.put(message.topic(), valueOf(message, payload));
-            }
-        }
-        return values;
+        Map<String, String> stations = messages.stream()
+                .collect(Collectors.toMap(RetainedRequests.Change::topic, RetainedRequests.Change::station));
+        // A newer message may have replaced it. The caller's rights were checked for the same station only.
+        return requests.retainedPayloads(stations.keySet(), bytesMax).stream()
+                .filter(head -> head.message()
+                        .station()
+                        .equals(stations.get(head.message().topic())))
+                .collect(Collectors.toMap(
+                        head -> head.message().topic(), head -> valueOf(head.message(), head.payload())));
     }
 
     private static TopicValue valueOf(TopicPartition partition, BrowsePage.Message message) {

@@ -149,6 +149,18 @@ class TopicTreeTest {
     }
 
     @Test
+    void aRetainedMessageThatWasJustReplacedIsShown() throws IOException {
+        MqttTestClient device = connect();
+        retain(device, "tt-busy", "first");
+        await().atMost(TIMEOUT).until(() -> topics.detail("tt-busy").retained() != null);
+        for (int i = 0; i < 10; i++) {
+            retain(device, "tt-busy", "value " + i);
+            TopicTree tree = topics.tree(new TopicTree.Query("tt-busy", true, true, List.of(), null, 0, 1));
+            assertThat(TopicText.preview(tree.rows().getFirst().value())).isEqualTo("value " + i);
+        }
+    }
+
+    @Test
     void aRoleSeesAndClearsOnlyItsTopics() throws IOException {
         MqttTestClient device = connect();
         for (String topic : List.of("tt-own/a", "tt-own/b", "tt-own/secret")) {

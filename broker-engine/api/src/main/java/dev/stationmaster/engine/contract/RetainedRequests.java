@@ -1,7 +1,6 @@
 package dev.stationmaster.engine.contract;
 
 import java.util.List;
-import java.util.Map;
 
 /// The JSON requests by which the gateway lists, reads and clears MQTT's retained messages. Any node responds for the
 /// whole cluster, and checks no rights. A response to a failed request has the field `error`.
@@ -37,10 +36,13 @@ public final class RetainedRequests {
 
     public record Revisions(List<Revision> messages) {}
 
-    public record Read(List<Revision> messages, int payloadBytesMax) {}
+    public record Read(List<String> topics, int payloadBytesMax) {}
 
-    /// The beginnings of the payloads by topic, without those that were replaced or cleared.
-    public record Payloads(Map<String, byte[]> byTopic) {}
+    /// The current retained messages of those topics that have one.
+    public record Payloads(List<Head> messages) {}
+
+    /// A retained message with the beginning of its payload.
+    public record Head(Change message, byte[] payload) {}
 
     private RetainedRequests() {}
 }

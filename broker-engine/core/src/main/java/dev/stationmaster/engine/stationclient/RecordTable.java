@@ -128,6 +128,11 @@ public final class RecordTable {
                         page.through() >= page.last()));
     }
 
+    /// The key's newest write. Asks the leader.
+    public CompletableFuture<Optional<Write>> lastWrite(String key) {
+        return newestMessage(key).thenApply(message -> message.map(this::writeOf));
+    }
+
     /// The writes after a revision, by ascending revision.
     public CompletableFuture<Writes> writesAfter(long revision) {
         StreamRef stream = stream();
@@ -136,13 +141,8 @@ public final class RecordTable {
         }
         return services.reader()
                 .read(stream.id(), new ReadRequest(revision + 1, List.of(), PAGE_BYTES, 0))
-                .thenApply(page -> new Writes(
-                        page.messages().stream()
-                                .map(message -> new Write(
-                                        recordOf(message), TimeUnit.NANOSECONDS.toMillis(message.timeNanos())))
-                                .toList(),
-                        page.through(),
-                        page.last()));
+                .thenApply(page ->
+                        new Writes(page.messages().stream().map(this::writeOf).toList(), page.through(), page.last()));
     }
 
     /// That of the newest write; 0 if there was none. Asks the leader.
@@ -333,6 +333,10 @@ public final class RecordTable {
     /// Deletions have an empty value.
     List<StoredRecord> recordsOf(ReadPage page) {
         return page.messages().stream().map(this::recordOf).toList();
+    }
+
+    private Write writeOf(StoredMessage message) {
+        return new Write(recordOf(message), TimeUnit.NANOSECONDS.toMillis(message.timeNanos()));
     }
 
     private StoredRecord recordOf(StoredMessage message) {

@@ -7,7 +7,6 @@ import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,20 +60,20 @@ final class RetainedApi {
 
     private RetainedRequests.Payloads read(RetainedRequests.Read request) {
         RecordTable records = table.get().orElseThrow(RetainedApi::noTable);
-        Map<String, byte[]> payloads = new HashMap<>();
-        request.messages().stream()
-                .map(wanted -> records.get(wanted.topic())
-                        .thenApply(found -> found.filter(record -> record.revision() == wanted.revision())))
-                .toList()
-                .forEach(future -> BlockingCalls.await(future)
-                        .flatMap(RetainedApi::parse)
-                        .ifPresent(retained -> {
-                            byte[] payload = retained.message().payload();
-                            payloads.put(
-                                    retained.message().topic(),
-                                    Arrays.copyOf(payload, Math.min(payload.length, request.payloadBytesMax())));
-                        }));
-        return new RetainedRequests.Payloads(payloads);
+        List<CompletableFuture<Optional<RetainedRequests.Head>>> heads = request.topics().stream()
+                .map(topic -> records.lastWrite(topic)
+                        .thenApply(found -> found.flatMap(write -> head(write, request.payloadBytesMax()))))
+                .toList();
+        return new RetainedRequests.Payloads(heads.stream()
+                .flatMap(head -> BlockingCalls.await(head).stream())
+                .toList());
+    }
+
+    private static Optional<RetainedRequests.Head> head(RecordTable.Write write, int bytesMax) {
+        return parse(write.record())
+                .map(retained -> retained.message().payload())
+                .map(payload -> new RetainedRequests.Head(
+                        change(write), Arrays.copyOf(payload, Math.min(payload.length, bytesMax))));
     }
 
     private Object clear(RetainedRequests.Revisions request) {
