@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +32,7 @@ public final class StationServices implements AutoCloseable {
     /// From this level on, every node serves watches and page reads, and counts topic keys as a group's messages.
     public static final int FEATURE_LEVEL = 5;
 
+    private static final int QUEUES_WITHOUT_TOPICS_LEVEL = 6;
     private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
     private static final Duration LOST_NODE_GRACE = Duration.ofSeconds(5);
     private static final long STATIONS_POLL_MILLIS = 100;
@@ -55,6 +57,7 @@ public final class StationServices implements AutoCloseable {
     // Confined to the thread.
     private final Map<Long, PartitionTail> tails = new HashMap<>();
     private long directoryVersion;
+    private int featureLevel;
     private List<Long> stationIds = List.of();
 
     public StationServices(StationBackend backend) {
@@ -89,9 +92,11 @@ public final class StationServices implements AutoCloseable {
         return router == null ? DONE : router;
     }
 
-    /// Whether topics flow into the station. Until [#queuesKnown], none flow into an ack-based one.
+    /// Whether topics flow into the station. Until [#queuesKnown], none flow into an ack-based one. Nodes of an
+    /// earlier release store topics in a queue's station, and all nodes must agree on where a topic is.
     boolean takesTopics(StationRef station) {
-        CompletableFuture<TopicRouter> router = Station.isAckBased(station) ? anyRouter() : null;
+        CompletableFuture<TopicRouter> router =
+                Station.isAckBased(station) && hasFeatureLevel(QUEUES_WITHOUT_TOPICS_LEVEL) ? anyRouter() : null;
         return router == null
                 || (router.state() == Future.State.SUCCESS
                         && !router.resultNow().isQueue(Station.of(station)));
@@ -123,16 +128,33 @@ public final class StationServices implements AutoCloseable {
     /// @param name shown as producer and member, in lower case and without unusual characters
     /// @param executor a single thread, which makes all calls and runs all callbacks
     public StationClient open(ClientIdentity identity, String name, ScheduledExecutorService executor) {
-        return new StationClient(this, backend, identity, name, executor);
+        return new StationClient(this, backend, identity, name, Optional.empty(), executor);
+    }
+
+    /// As [#open] for a protocol that reads by topic. Its client may use the groups and listeners of a station in which
+    /// the user may read only some topics, so the caller must check each message with [StationClient#topics].
+    ///
+    /// @param clientId for `%c` in the user's role
+    public StationClient openForTopics(
+            ClientIdentity identity, String name, String clientId, ScheduledExecutorService executor) {
+        return new StationClient(this, backend, identity, name, Optional.of(clientId), executor);
     }
 
     /// A client without a connection, on [#scheduler].
     ///
     /// @param user whose rights it has; `""` for all rights
     public StationClient openDetached(String user, String protocol, String name) {
+        return open(detachedIdentity(user, protocol), name, thread);
+    }
+
+    /// As [#openForTopics], without a connection.
+    public StationClient openDetachedForTopics(String user, String protocol, String name, String clientId) {
+        return openForTopics(detachedIdentity(user, protocol), name, clientId, thread);
+    }
+
+    private ClientIdentity detachedIdentity(String user, String protocol) {
         String connection = UUID.randomUUID() + "::" + user;
-        return open(
-                new ClientIdentity(0, backend.node(), user, connection, protocol, true, user.isEmpty()), name, thread);
+        return new ClientIdentity(0, backend.node(), user, connection, protocol, true, user.isEmpty());
     }
 
     /// @param name lower case letters and `_`
@@ -160,10 +182,6 @@ public final class StationServices implements AutoCloseable {
     /// The heap that this node's streams may use before it refuses new topics.
     public long heapBytesMax() {
         return backend.groups().memory().status().limitBytes();
-    }
-
-    public long heapBytesUsed() {
-        return backend.groups().memory().status().usedBytes();
     }
 
     /// Lets the queues of all nodes send their evicted messages to this one. Call it once.
@@ -247,10 +265,12 @@ public final class StationServices implements AutoCloseable {
 
     private void pollStations() {
         long version = backend.directory().version();
-        if (version != directoryVersion
+        int level = backend.groups().features().current();
+        if ((version != directoryVersion || level != featureLevel)
                 && !stationWatchers.isEmpty()
                 && queuesKnown().isDone()) {
             directoryVersion = version;
+            featureLevel = level;
             List<Long> ids = backend.directory().stations().stream()
                     .filter(this::takesTopics)
                     .map(StationRef::id)

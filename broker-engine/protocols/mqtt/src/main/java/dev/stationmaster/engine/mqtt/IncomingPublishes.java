@@ -37,6 +37,12 @@ final class IncomingPublishes {
         final int bytes;
         boolean isDone;
         boolean closes;
+        /// Whether it waits for the deletion of its station.
+        boolean isHeld;
+
+        @Nullable
+        CompletableFuture<Void> responded;
+
         ReasonCode code = ReasonCode.SUCCESS;
         String reason = "";
 
@@ -76,6 +82,7 @@ final class IncomingPublishes {
         connection.counters().onMessageReceived(entry.bytes);
         scope.services().statistics().received().onPublish(message.payload().length);
         String problem = TopicNames.problem(message.topic());
+        problem = problem.isEmpty() ? TopicNames.upgradeProblem(scope.services().stations(), message.topic()) : problem;
         if (!problem.isEmpty()) {
             refuse(entry, ReasonCode.TOPIC_NAME_INVALID, problem);
         } else if (TopicNames.isReserved(message.topic())) {
@@ -121,6 +128,17 @@ final class IncomingPublishes {
             drained = new CompletableFuture<>();
         }
         return drained;
+    }
+
+    /// As [#drained], but without the packets that come later or wait for the deletion of a station.
+    CompletableFuture<Void> flushed() {
+        for (Pending entry : pending.reversed()) {
+            if (!entry.isHeld) {
+                entry.responded = entry.responded == null ? new CompletableFuture<>() : entry.responded;
+                return entry.responded;
+            }
+        }
+        return CompletableFuture.completedFuture(null);
     }
 
     private ApplicationMessage messageOf(MqttPublishMessage packet) {
@@ -177,10 +195,17 @@ final class IncomingPublishes {
             return;
         }
         TopicAddress address = client.locate(message.topic());
+        CompletableFuture<Void> hold = scope.services().deletions().holdOn(address.station());
+        entry.isHeld = hold != null;
+        if (hold != null) {
+            connection.pauseUntil(client.onExecutor(hold).thenRun(() -> prepare(entry, message, isResent)));
+            return;
+        }
         boolean lacksStation = address.station().equals(TopicAddress.DEFAULT_STATION)
                 && client.station(address.station()).isEmpty();
         boolean mustSave = message.qos() == 2 && !qos2.isGenerationSaved(entry.packetId);
-        if ((!lacksStation && !mustSave && !message.retain()) || !client.mayWrite(address.station())) {
+        if ((!lacksStation && !mustSave && !message.retain())
+                || !client.topics().mayWrite(address.station(), message.topic())) {
             publish(entry, message, address, isResent, false);
             return;
         }
@@ -302,6 +327,9 @@ final class IncomingPublishes {
         while (!pending.isEmpty() && pending.getFirst().isDone) {
             Pending first = pending.removeFirst();
             pendingBytes -= first.bytes;
+            if (first.responded != null) {
+                completeLater(first.responded);
+            }
             if (first.closes) {
                 connection.fail(new MqttException(first.code, first.reason));
             } else if (first.responseType != NO_RESPONSE && !connection.isClosed()) {

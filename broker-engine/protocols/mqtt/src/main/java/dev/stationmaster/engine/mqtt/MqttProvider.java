@@ -36,6 +36,14 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
                         : Optional.empty())
                 .serve(api);
         new PublishApi(() -> server().services()).serve(api);
+        api.aroundDeletions((station, delete) -> {
+            Optional<MqttServer> server = usedServer();
+            if (server.isPresent()) {
+                return server.get().deleteStation(station, delete);
+            }
+            boolean _ = delete.getAsBoolean();
+            return "";
+        });
     }
 
     @Override
