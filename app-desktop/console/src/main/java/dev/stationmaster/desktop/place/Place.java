@@ -131,6 +131,13 @@ public sealed interface Place {
     /// The connections that recently ended.
     record ClosedConnections() implements Place {}
 
+    /// The stored MQTT sessions.
+    ///
+    /// @param filter `""` for all
+    record MqttSessions(String filter) implements Place {}
+
+    record MqttSession(String clientId) implements Place {}
+
     record Settings() implements Place {}
 
     /// The entries of the sidebar, in the order of Ctrl+1…9.
@@ -198,6 +205,7 @@ public sealed interface Place {
             case Users() -> Entry.USERS;
             case Connections(var _) -> Entry.CONNECTIONS;
             case RefusedConnections(), ClosedConnections() -> Entry.CONNECTIONS;
+            case MqttSessions _, MqttSession _ -> Entry.CONNECTIONS;
             case Exchanges(var _, var _) -> Entry.EXCHANGES;
             case Topics _ -> Entry.TOPICS;
             case Settings() -> Entry.SETTINGS;
@@ -219,6 +227,8 @@ public sealed interface Place {
             case Schemas(var _) -> new Schemas("");
             case KeyValue(var _), ObjectStore(var _) -> new Buckets();
             case RefusedConnections(), ClosedConnections() -> new Connections();
+            case MqttSessions _ -> new Connections();
+            case MqttSession _ -> new MqttSessions("");
             default -> this;
         };
     }
@@ -270,6 +280,12 @@ public sealed interface Place {
                         : Address.of("connections").with("filter", filter);
             case RefusedConnections() -> Address.of("connections", "refused");
             case ClosedConnections() -> Address.of("connections", "closed");
+            case MqttSessions(var filter) -> {
+                Address all = Address.of("connections", "sessions");
+                yield filter.isEmpty() ? all : all.with("filter", filter);
+            }
+            case MqttSession(var clientId) ->
+                Address.of("connections", "session").with("id", clientId);
             case Exchanges(var vhost, var filter) -> {
                 Address all = Address.of("exchanges");
                 Address host = vhost.isEmpty() ? all : all.with("vhost", vhost);
@@ -331,6 +347,12 @@ public sealed interface Place {
                         switch (path.get(1)) {
                             case "refused" -> Optional.of(new RefusedConnections());
                             case "closed" -> Optional.of(new ClosedConnections());
+                            case "sessions" ->
+                                Optional.of(
+                                        new MqttSessions(address.parameters().getOrDefault("filter", "")));
+                            case "session" ->
+                                Optional.ofNullable(address.parameters().get("id"))
+                                        .map(MqttSession::new);
                             default -> Optional.empty();
                         };
                     default -> Optional.empty();
