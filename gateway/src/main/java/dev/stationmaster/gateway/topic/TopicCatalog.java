@@ -118,9 +118,7 @@ final class TopicCatalog {
                         ? -1
                         : on.stream().lastSeq();
                 boolean isChanged = !sequence.equals(askedAtSequence.put(partition.id(), sequence));
-                if (source.isLoaded() && !source.isPlain()) {
-                    due.addFirst(source);
-                } else if (isFew || isChanged || !source.isLoaded()) {
+                if (isFew || isChanged || !source.isPlain()) {
                     due.add(source);
                 }
             }

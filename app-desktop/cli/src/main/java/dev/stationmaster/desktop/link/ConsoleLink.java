@@ -105,6 +105,7 @@ public interface ConsoleLink {
     ExchangesLink exchanges();
 
     TopicsLink topics();
+
     MqttSessionsView mqttSessions(String filter, MqttSessionsView.Order order, int offset, int limit);
 
     MqttSessionDetails mqttSession(MqttSessionRequests.Query query);

@@ -55,7 +55,7 @@ public enum Action {
     JOB_CANCEL(Glyph.STOP, Guard.NONE, null, "job cancel {0}"),
     MESSAGE_SEND(Glyph.UP_RIGHT, Guard.NONE, KeyCode.N, "produce {0} {1} {2*}"),
     EXCHANGE_SEND(Glyph.UP_RIGHT, Guard.NONE, KeyCode.N, "exchange send {0} {1} {2*}"),
-    TOPIC_SEND(Glyph.UP_RIGHT, Guard.NONE, KeyCode.N, "produce {*}"),
+    TOPIC_SEND(Glyph.UP_RIGHT, Guard.NONE, KeyCode.N, "produce {0} {1*}"),
     RETAINED_CLEAR(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "topic clear {0} --yes"),
     MESSAGES_EXPORT(Glyph.DOWN_RIGHT, Guard.NONE, KeyCode.E, "export {0} {1*}"),
     MESSAGES_DELETE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "delete {0} {2*} --yes"),

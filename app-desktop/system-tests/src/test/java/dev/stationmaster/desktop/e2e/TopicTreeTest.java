@@ -16,6 +16,7 @@ import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.TopicDetail;
 import dev.stationmaster.gateway.contract.TopicSeries;
 import dev.stationmaster.gateway.contract.TopicTree;
+import dev.stationmaster.testing.LongRunOnly;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -187,6 +188,7 @@ class TopicTreeTest {
     }
 
     @Test
+    @LongRunOnly
     void aPartitionWithoutALeaderIsReportedAsMissing() throws IOException {
         run("station", "create", "tt-single", "--partitions=3", "--replicas=1");
         MqttTestClient device = connect();

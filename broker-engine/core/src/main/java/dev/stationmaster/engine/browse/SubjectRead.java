@@ -62,7 +62,7 @@ final class SubjectRead {
             return reply(stream.lastSequence() + 1, 0);
         }
         long interval = Math.max(1, request.intervalMillis());
-        long firstMillis = TimeUnit.NANOSECONDS.toMillis(stream.timeOf(at, List.of()));
+        long firstMillis = TimeUnit.NANOSECONDS.toMillis(storedNanos(at));
         long end = Math.max(at + 1, sequenceAt((firstMillis / interval + 1) * interval));
         Map<String, Long> counts = new HashMap<>();
         for (int counted = 0;
@@ -77,6 +77,17 @@ final class SubjectRead {
         counts.forEach((subject, count) -> subjects.add(new SubjectReply.Subject(
                 subject, count, index.find(subject).orElseThrow().first())));
         return reply(at == 0 ? stream.lastSequence() + 1 : at, firstMillis);
+    }
+
+    /// The index has only an estimate, which must do for a damaged record.
+    private long storedNanos(long sequence) {
+        try {
+            return Objects.requireNonNull(stream.loadHead(sequence, 0))
+                    .message()
+                    .timeNanos();
+        } catch (DamagedRecordException _) {
+            return stream.timeOf(sequence, List.of());
+        }
     }
 
     private SubjectReply last(SubjectRequest.Last request) {

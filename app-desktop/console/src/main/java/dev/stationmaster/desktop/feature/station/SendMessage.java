@@ -19,6 +19,7 @@ import dev.stationmaster.gateway.contract.MessagesView.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,10 +112,20 @@ final class SendMessage {
 
     private String command(Sending sending) {
         return arguments(model.name(), sending)
-                .flatMap(arguments -> desk.actions().command(Deed.of(Action.MESSAGE_SEND, arguments, () -> {})))
+                .flatMap(arguments -> desk.actions()
+                        .command(action(arguments, !sending.draft().topic().isEmpty())))
                 .filter(command -> command.length() <= COMMAND_LENGTH_MAX
                         && command.lines().count() <= 4)
                 .orElse("");
+    }
+
+    /// A topic is an option, so the payload is then the only operand.
+    private static Deed action(List<String> arguments, boolean hasTopic) {
+        List<String> ordered = new ArrayList<>(arguments);
+        if (hasTopic) {
+            Collections.swap(ordered, 0, 1);
+        }
+        return Deed.of(hasTopic ? Action.TOPIC_SEND : Action.MESSAGE_SEND, ordered, () -> {});
     }
 
     /// The arguments of the equivalent `produce` command. Empty where there is none: the command does not send to

@@ -84,15 +84,14 @@ final class TopicInspector {
         }
         TopicValue last = snapshot.detail().last();
         TopicValue retained = snapshot.detail().retained();
-        boolean differ = last != null && retained != null && !last.payload().equals(retained.payload());
-        showsRetained.setVisible(differ);
-        TopicValue value = last == null || (differ && showsRetained.isSelected()) ? retained : last;
+        showsRetained.setVisible(last != null && retained != null);
+        TopicValue value = last == null || (retained != null && showsRetained.isSelected()) ? retained : last;
         plot.show(snapshot);
         if (value == null) {
             return;
         }
         long messages = snapshot.detail().messages();
-        boolean isRetained = retained != null && retained.payload().equals(value.payload());
+        boolean isRetained = value.equals(retained);
         facts.setText(t(
                 isRetained ? "topics.facts.retained" : "topics.facts",
                 TopicText.age(value, clock.millis()),

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// Turns the values of irregular messages into the even samples of a chart.
 final class TopicSamples {
     private static final int SAMPLES = 300;
-    private static final long STEP_MILLIS_MIN = 100;
+    private static final long STEP_MILLIS_MIN = 400;
 
     private TopicSamples() {}
 

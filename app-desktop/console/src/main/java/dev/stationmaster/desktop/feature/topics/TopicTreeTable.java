@@ -50,6 +50,9 @@ final class TopicTreeTable {
     /// Whether to scroll to the selection once its row is known, or to the top if it has none.
     private boolean revealsSelection = true;
 
+    /// The table scrolls inexactly until it has been laid out, so the first scroll is repeated.
+    private boolean isLaidOut;
+
     TopicTreeTable(Lifetime life, TopicsModel model, Runnable onSelection, Clock clock) {
         this.model = model;
         this.onSelection = onSelection;
@@ -101,8 +104,12 @@ final class TopicTreeTable {
         }
         if (revealsSelection && !next.tree().coverage().loading() && model.isCurrent(next)) {
             revealsSelection = false;
-            table.scrollTo(Math.max(0, index - ROWS_ABOVE_SELECTION));
+            scrollToSelection();
         }
+    }
+
+    private void scrollToSelection() {
+        table.scrollTo(Math.max(0, table.getSelectionModel().getSelectedIndex() - ROWS_ABOVE_SELECTION));
     }
 
     private void onSelected() {
@@ -238,6 +245,10 @@ final class TopicTreeTable {
                 model.setViewport(
                         flow.getFirstVisibleCell().getIndex(),
                         flow.getLastVisibleCell().getIndex());
+                if (!isLaidOut) {
+                    isLaidOut = true;
+                    scrollToSelection();
+                }
             }
         });
     }

@@ -73,7 +73,10 @@ public final class TopicsScreen extends ModelScreen<TopicsModel> {
         Inspected split = new Inspected(treeCard(), new TopicInspector(desk, life, model.topic(), clock).node(), 0.62);
         StatePane<TopicsModel.Window> states = new StatePane<>(life, split, model, offers());
         VBox.setVgrow(states, Priority.ALWAYS);
-        root.getChildren().addAll(head, Labels.row(12, filter, retainedOnly), states);
+        Button sessions = Labels.button(
+                "topics-sessions", t("topics.sessions"), () -> desk.navigator().go(new Place.MqttSessions("")), "link");
+        sessions.setVisible(desk.session().rights().manages());
+        root.getChildren().addAll(head, Labels.row(12, filter, retainedOnly, Labels.spring(), sessions), states);
 
         life.follow(filter.textProperty(), _ -> onFilter());
         life.follow(retainedOnly.selectedProperty(), _ -> onFilter());
@@ -211,7 +214,7 @@ public final class TopicsScreen extends ModelScreen<TopicsModel> {
 
     private Deed send() {
         String topic = model.selected().filter(path -> !path.isEmpty()).orElse("TOPIC");
-        return Deed.of(Action.TOPIC_SEND, List.of("--topic=" + topic, "MESSAGE"), () -> {
+        return Deed.of(Action.TOPIC_SEND, List.of("MESSAGE", "--topic=" + topic), () -> {
             String station = detail().map(TopicDetail::station).orElse(TopicDetail.DEFAULT_STATION);
             sender.accept(
                     station,

@@ -83,6 +83,9 @@ class TopicsScreenTest extends WindowTest {
         seen(robot, "#send-topic");
         assertThat(robot.lookup("#send-topic").queryTextInputControl().getText())
                 .isEqualTo(PreviewTopics.CLIMATE);
+        assertThat(robot.lookup("#send-command").queryLabeled().getText())
+                .contains("--topic=" + PreviewTopics.CLIMATE)
+                .doesNotContain(" -- ");
         robot.interact(robot.lookup("#dialog-act").queryButton()::fire);
         await().atMost(TIMEOUT).until(() -> !rooms.desk().dialogs().open());
         assertThat(rooms.desk().navigator().place()).isInstanceOf(Place.Topics.class);
