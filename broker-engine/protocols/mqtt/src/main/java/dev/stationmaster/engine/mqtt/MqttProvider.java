@@ -36,7 +36,6 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
                         : Optional.empty())
                 .serve(api);
         new PublishApi(() -> server().services()).serve(api);
-        new PublishApi(() -> server().services()).serve(api);
         new SessionApi(api, () -> server().services(), () -> host.hasTables(SessionRecords.TABLE)).serve(api);
         api.aroundDeletions((station, delete) -> {
             Optional<MqttServer> server = usedServer();
