@@ -3,9 +3,11 @@ package dev.stationmaster.desktop.feature.station;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.action.Action;
+import dev.stationmaster.desktop.action.CommandText;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupAdvice;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.masking.FieldMask;
@@ -19,7 +21,6 @@ import dev.stationmaster.gateway.contract.MessagesView.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,20 +113,19 @@ final class SendMessage {
 
     private String command(Sending sending) {
         return arguments(model.name(), sending)
-                .flatMap(arguments -> desk.actions()
-                        .command(action(arguments, !sending.draft().topic().isEmpty())))
+                .flatMap(arguments -> sending.draft().topic().isEmpty()
+                        ? desk.actions().command(Deed.of(Action.MESSAGE_SEND, arguments, () -> {}))
+                        : Optional.of(topicCommand(arguments, desk.session().commandOptions())))
                 .filter(command -> command.length() <= COMMAND_LENGTH_MAX
                         && command.lines().count() <= 4)
                 .orElse("");
     }
 
-    /// A topic is an option, so the payload is then the only operand.
-    private static Deed action(List<String> arguments, boolean hasTopic) {
-        List<String> ordered = new ArrayList<>(arguments);
-        if (hasTopic) {
-            Collections.swap(ordered, 0, 1);
-        }
-        return Deed.of(hasTopic ? Action.TOPIC_SEND : Action.MESSAGE_SEND, ordered, () -> {});
+    /// @param arguments those of [#arguments], of which the payload is the only operand
+    static String topicCommand(List<String> arguments, List<String> clusterOptions) {
+        List<String> options = new ArrayList<>(arguments);
+        String payload = options.remove(1);
+        return CommandText.of(new GroupAdvice.Command(List.of("produce"), List.of(payload), options), clusterOptions);
     }
 
     /// The arguments of the equivalent `produce` command. Empty where there is none: the command does not send to
