@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /// The retained messages without their payloads. It follows the brokers' log of changes. Not thread-safe.
 final class RetainedTopics {
     /// Of an entry, apart from the characters of its topic.
-    private static final int ENTRY_BYTES = 128;
+    private static final long ENTRY_BYTES = 128;
 
     private final TopicRequests requests;
     private final long bytesMax;

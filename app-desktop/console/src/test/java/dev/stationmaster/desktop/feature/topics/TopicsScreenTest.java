@@ -73,7 +73,7 @@ class TopicsScreenTest extends WindowTest {
                 .until(() -> chart.data().series().getFirst().values().getLast() == 48);
 
         long seenMillis = link.topics().lastMillis;
-        link.topics().lastMillis += 1_000;
+        link.topics().lastMillis = seenMillis + 1_000;
         await().atMost(TIMEOUT).until(() -> {
             robot.interact(rooms.shell()::tick);
             return link.topics().seriesSince.contains(seenMillis);
