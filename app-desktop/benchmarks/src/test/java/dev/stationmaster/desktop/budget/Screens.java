@@ -61,6 +61,7 @@ final class Screens {
             new Place.Connections(),
             new Place.MqttSessions(""),
             Place.Exchanges.ALL,
+            Place.Topics.ALL,
             new Place.Activity(),
             new Place.Connect(),
             new Place.Settings());

@@ -59,6 +59,7 @@ import tools.jackson.databind.json.JsonMapper;
             ConnectionCommand.class,
             SessionCommand.class,
             ExchangeCommand.class,
+            TopicCommand.class,
             AuditCommand.class,
             OpenCommand.class,
             ProduceCommand.class,

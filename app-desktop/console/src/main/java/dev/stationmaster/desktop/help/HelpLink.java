@@ -38,6 +38,7 @@ public record HelpLink(String path, String anchor) {
                         "docs/console.md#connections";
                     case Place.MqttSessions _, Place.MqttSession _ -> "docs/mqtt.md#managing-sessions";
                     case Place.Exchanges _ -> "docs/console.md#exchanges";
+                    case Place.Topics _ -> "docs/console.md#topics";
                     case Place.Settings _ -> "docs/console.md#settings";
                 });
     }

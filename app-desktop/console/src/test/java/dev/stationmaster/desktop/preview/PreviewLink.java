@@ -109,6 +109,7 @@ public class PreviewLink implements ConsoleLink {
     private final PreviewConnections connections = new PreviewConnections();
     public final PreviewSessions sessions = new PreviewSessions();
     private final PreviewExchanges exchanges = new PreviewExchanges(this::answer);
+    private final PreviewTopics topics = new PreviewTopics(this::answer);
 
     private final PreviewLetters letters = new PreviewLetters();
     /// Every time of the preview stands relative to this moment.
@@ -610,6 +611,11 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public PreviewExchanges exchanges() {
         return exchanges;
+    }
+
+    @Override
+    public PreviewTopics topics() {
+        return topics;
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.PreviewDrills;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.preview.PreviewSessions;
+import dev.stationmaster.desktop.preview.PreviewTopics;
 import dev.stationmaster.gateway.contract.GroupsView;
 import java.io.IOException;
 import java.time.Duration;
@@ -80,6 +81,7 @@ class EveryScreenTest extends WindowTest {
             new Place.MqttSessions(""),
             new Place.MqttSession(PreviewSessions.HOME),
             Place.Exchanges.ALL,
+            new Place.Topics("", PreviewTopics.CLIMATE, false),
             new Place.Settings());
 
     private final List<String> faults = new ArrayList<>();
@@ -277,7 +279,7 @@ class EveryScreenTest extends WindowTest {
                 .contains("act-connect")
                 .allMatch(
                         id -> id.matches(
-                                "banner-partitions|(exchange|queue)-.*|logs-.*|doctor-.*|state-.*|setting-.*|word-.*|copy-command|(messages|stations)-columns|stations-star|schema-load|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
+                                "banner-partitions|topic-(copy|messages)|(exchange|queue)-.*|logs-.*|doctor-.*|state-.*|setting-.*|word-.*|copy-command|(messages|stations)-columns|stations-star|schema-load|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
                                         + "|next-page|session-(connection|group-.*)|more-letters|journey|letter-journey|compare|load-whole|messages-export|user-password)"));
     }
 

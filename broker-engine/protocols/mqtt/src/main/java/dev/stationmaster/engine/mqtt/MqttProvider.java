@@ -31,6 +31,10 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
 
     @Override
     public void serve(ProtocolApi api) {
+        new RetainedApi(() -> host.hasTables(name())
+                        ? Optional.of(server().services().stations().table(RetainedMessages.TABLE))
+                        : Optional.empty())
+                .serve(api);
         new PublishApi(() -> server().services()).serve(api);
         new SessionApi(api, () -> server().services(), () -> host.hasTables(SessionRecords.TABLE)).serve(api);
         api.aroundDeletions((station, delete) -> {
