@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.stationclient;
 
 import dev.stationmaster.engine.jsapi.AckSubject;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -63,12 +64,22 @@ public final class Delivery {
 
     /// The ack is lost if the leader fails before recording it; the message is then delivered again.
     public void ack() {
-        member.settle(this, Settlement.ACK, "");
+        member.settle(this, Settlement.ACK, Settlement.ACK.payload(""));
     }
 
     /// Has it delivered again, or after its last delivery made a dead letter. A resent dead letter stays one.
     public void retry() {
-        member.settle(this, Settlement.RETRY, "");
+        retryAfter(Duration.ZERO);
+    }
+
+    /// As [#retry], but not before the delay has passed. With zero, the group's retry backoff applies.
+    public void retryAfter(Duration delay) {
+        member.settle(this, Settlement.RETRY, Settlement.retryPayload(delay));
+    }
+
+    /// As [#retryAfter]; completes like [#settleConfirmed].
+    public CompletableFuture<Void> retryConfirmed(Duration delay) {
+        return member.settleConfirmed(this, Settlement.RETRY, Settlement.retryPayload(delay));
     }
 
     /// As [#retry] for deliveries of one client. A queue takes its own back together, before it delivers any again.
@@ -90,7 +101,7 @@ public final class Delivery {
 
     /// Makes it a dead letter, if the station keeps those.
     public void giveUp(String reason) {
-        member.settle(this, Settlement.GIVE_UP, reason);
+        member.settle(this, Settlement.GIVE_UP, Settlement.GIVE_UP.payload(reason));
     }
 
     /// Settles it, and completes when a quorum has recorded that. Fails with `UNAVAILABLE` if no leader confirms it.
@@ -98,7 +109,7 @@ public final class Delivery {
     ///
     /// @param reason for [Settlement#GIVE_UP]
     public CompletableFuture<Void> settleConfirmed(Settlement settlement, String reason) {
-        return member.settleConfirmed(this, settlement, reason);
+        return member.settleConfirmed(this, settlement, settlement.payload(reason));
     }
 
     /// Reads the message again; empty if it has left the station.

@@ -435,24 +435,20 @@ public final class Member {
         return true;
     }
 
-    void settle(Delivery delivery, Settlement settlement, String reason) {
+    void settle(Delivery delivery, Settlement settlement, byte[] payload) {
         if (tryRelease(delivery, settlement)) {
             unflushed.put(delivery.partition(), delivery.ackSubject);
-            inbox.send(partition(delivery.partition()), delivery.ackSubject, 0, settlement.payload(reason));
+            inbox.send(partition(delivery.partition()), delivery.ackSubject, 0, payload);
         }
     }
 
     void release(Delivery delivery) {
-        if (tryRelease(delivery, Settlement.RETRY)) {
-            unflushed.put(delivery.partition(), delivery.ackSubject);
-            inbox.send(partition(delivery.partition()), delivery.ackSubject, 0, RELEASE);
-        }
+        settle(delivery, Settlement.RETRY, RELEASE);
     }
 
-    CompletableFuture<Void> settleConfirmed(Delivery delivery, Settlement settlement, String reason) {
+    CompletableFuture<Void> settleConfirmed(Delivery delivery, Settlement settlement, byte[] payload) {
         if (tryRelease(delivery, settlement)) {
-            return inbox.sendConfirmed(
-                    partition(delivery.partition()), delivery.ackSubject, settlement.payload(reason));
+            return inbox.sendConfirmed(partition(delivery.partition()), delivery.ackSubject, payload);
         }
         return delivery.resent != null
                 ? CompletableFuture.completedFuture(null)

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.stationclient;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /// What a member does with a [Delivery].
 public enum Settlement {
@@ -9,6 +10,13 @@ public enum Settlement {
     GIVE_UP;
 
     private static final byte[] EMPTY = new byte[0];
+
+    /// A [#RETRY] that waits.
+    static byte[] retryPayload(Duration delay) {
+        return delay.isPositive()
+                ? ("-NAK {\"delay\":" + delay.toNanos() + "}").getBytes(StandardCharsets.UTF_8)
+                : RETRY.payload("");
+    }
 
     byte[] payload(String reason) {
         return switch (this) {

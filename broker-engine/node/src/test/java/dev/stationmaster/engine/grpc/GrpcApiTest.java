@@ -250,6 +250,26 @@ class GrpcApiTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aRetriedMessageWaitsForItsDelayAndUsesNoCredit(boolean confirm) {
+        String station = "delayed-" + confirm;
+        root.publish(station, "long", "short");
+        TestCall<ConsumeResponse> member = root.consume(station, "g", 1);
+        deliveries(member, 1);
+
+        member.send(settle(settlement(Action.ACTION_RETRY, 1)
+                .setRetryDelayMillis(ConsumeCall.RETRY_DELAY_MILLIS_MAX)
+                .setConfirm(confirm)));
+        assertThat(deliveries(member, 1).getFirst().getSequence()).isEqualTo(2);
+        member.send(settle(
+                settlement(Action.ACTION_RETRY, 2).setRetryDelayMillis(50).setConfirm(confirm)));
+
+        Delivery again = deliveries(member, 1).getFirst();
+        assertThat(again.getSequence()).isEqualTo(2);
+        assertThat(again.getAttempt()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
     @CsvSource({"half-close", "cancel", "disconnect"})
     void unsettledMessagesReturnToTheGroup(String how) {
         root.publish(how, "a", "b");

@@ -170,6 +170,14 @@ class GrpcLimitsTest {
                         "reason of 1025 bytes",
                         RESOURCE_EXHAUSTED,
                         List.of(join, settle(settlement(Action.ACTION_REJECT, 1).setReason("x".repeat(1025))))),
+                arguments(
+                        "retry delay of 4294967295 ms",
+                        RESOURCE_EXHAUSTED,
+                        List.of(join, settle(settlement(Action.ACTION_RETRY, 1).setRetryDelayMillis(-1)))),
+                arguments(
+                        "only valid with ACTION_RETRY",
+                        INVALID_ARGUMENT,
+                        List.of(join, settle(settlement(Action.ACTION_ACK, 1).setRetryDelayMillis(5)))),
                 arguments("limit of 16384", RESOURCE_EXHAUSTED, List.of(join, ack(new long[20_000]))));
     }
 

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.grpc;
 
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.stationclient.Credit;
 import dev.stationmaster.engine.stationclient.Delivery;
 import dev.stationmaster.engine.stationclient.GroupSpec;
@@ -17,6 +18,7 @@ import dev.stationmaster.grpc.v1.Settle;
 import dev.stationmaster.grpc.v1.Settled;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class ConsumeCall extends StationCall<ConsumeResponse> implements Member.Handler {
     static final int CREDIT_MAX = 1024;
     static final int REASON_BYTES_MAX = 1024;
+    static final int RETRY_DELAY_MILLIS_MAX = Math.toIntExact(DeliveryPolicy.BACKOFF_MAX.toMillis());
 
     private static final int CREDIT_DEFAULT = 32;
     private static final long UNSETTLED_BYTES_MAX = 16L << 20;
@@ -215,18 +218,30 @@ final class ConsumeCall extends StationCall<ConsumeResponse> implements Member.H
         if (settle.getReasonBytes().size() > REASON_BYTES_MAX) {
             throw Statuses.exceeds("a reason of " + settle.getReasonBytes().size() + " bytes", REASON_BYTES_MAX);
         }
+        Duration delay = retryDelay(settle);
         Delivery[] deliveries = take(settle);
         if (settle.getConfirm()) {
-            settleConfirmed(settle, deliveries, settlement);
+            settleConfirmed(settle, deliveries, settlement, delay);
             return;
         }
         for (Delivery delivery : deliveries) {
             switch (settlement) {
                 case ACK -> delivery.ack();
-                case RETRY -> delivery.retry();
+                case RETRY -> delivery.retryAfter(delay);
                 case GIVE_UP -> delivery.giveUp(settle.getReason());
             }
         }
+    }
+
+    private static Duration retryDelay(Settle settle) {
+        long millis = Integer.toUnsignedLong(settle.getRetryDelayMillis());
+        if (millis > 0 && settle.getAction() != Settle.Action.ACTION_RETRY) {
+            throw Statuses.invalid("retry_delay_millis is only valid with ACTION_RETRY, not " + settle.getAction());
+        }
+        if (millis > RETRY_DELAY_MILLIS_MAX) {
+            throw Statuses.exceeds("a retry delay of " + millis + " ms", RETRY_DELAY_MILLIS_MAX);
+        }
+        return Duration.ofMillis(millis);
     }
 
     /// All or none: after a refusal, the member returns them when it leaves.
@@ -247,10 +262,12 @@ final class ConsumeCall extends StationCall<ConsumeResponse> implements Member.H
         return deliveries;
     }
 
-    private void settleConfirmed(Settle settle, Delivery[] deliveries, Settlement settlement) {
+    private void settleConfirmed(Settle settle, Delivery[] deliveries, Settlement settlement, Duration delay) {
         CompletableFuture<?>[] recorded = new CompletableFuture<?>[deliveries.length];
         for (int i = 0; i < deliveries.length; i++) {
-            recorded[i] = deliveries[i].settleConfirmed(settlement, settle.getReason());
+            recorded[i] = settlement == Settlement.RETRY
+                    ? deliveries[i].retryConfirmed(delay)
+                    : deliveries[i].settleConfirmed(settlement, settle.getReason());
         }
         pendingConfirmations++;
         CompletableFuture.allOf(recorded)
