@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /// Measures the heap of another JVM with `jcmd`.
-final class JvmHeap {
+public final class JvmHeap {
     private static final Pattern USED_KILOBYTES = Pattern.compile("total \\d+K, used (\\d+)K");
 
     private JvmHeap() {}
 
     /// Returns the megabytes in use after a full collection.
-    static long liveMegabytes(long pid) throws IOException, InterruptedException {
+    public static long liveMegabytes(long pid) throws IOException, InterruptedException {
         jcmd(pid, "GC.run");
         return USED_KILOBYTES
                         .matcher(jcmd(pid, "GC.heap_info"))

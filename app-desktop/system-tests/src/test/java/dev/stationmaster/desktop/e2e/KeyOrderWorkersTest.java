@@ -1,0 +1,197 @@
+package dev.stationmaster.desktop.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.stationmaster.desktop.e2e.GroupWorkers.Behavior;
+import dev.stationmaster.engine.message.DeliveryPolicy;
+import dev.stationmaster.testing.LongRunOnly;
+import dev.stationmaster.testing.StandstillGuard;
+import dev.stationmaster.testing.TestRun;
+import io.nats.client.Connection;
+import io.nats.client.JetStreamManagement;
+import io.nats.client.api.AckPolicy;
+import io.nats.client.api.ConsumerConfiguration;
+import io.nats.client.api.ConsumerInfo;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Eight workers each of the npm SDK, NATS, AMQP and gRPC consume one station. Only their own logs decide whether each
+/// key was processed in order.
+@NeedsPosix
+@UsesSharedClusters
+class KeyOrderWorkersTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
+    private static final int MESSAGES_PER_BURST = 2;
+    private static final int LEADER_KILLS = 3;
+
+    private final List<GroupWorkers> groups = new ArrayList<>();
+    private final Map<String, Integer> lastNumbers = new HashMap<>();
+    private final Random random = new Random(TestRun.seed());
+    private RunningCluster cluster;
+    private String station;
+    private int published;
+
+    @AfterEach
+    void stopWorkers() {
+        groups.forEach(GroupWorkers::close);
+    }
+
+    @Test
+    void keysAreOutOfOrderUntilTheGroupsAreOrderedByKey() throws Exception {
+        start(SharedClusters.singleNode(), "keys-quick", new Behavior(30, 0));
+        publishBursts("unordered", 50);
+        awaitDrained();
+        Map<GroupWorkers, List<String>> before = new HashMap<>();
+        groups.forEach(group -> before.put(group, group.log.violations()));
+        before.forEach(
+                (group, violations) -> assertThat(violations).as(group.protocol).isNotEmpty());
+
+        orderByCustomer();
+        publishBursts("ordered", 50);
+        awaitDrained();
+
+        before.forEach((group, violations) ->
+                assertThat(group.log.violations()).as(group.protocol).isEqualTo(violations));
+    }
+
+    @Test
+    @LongRunOnly
+    void aThousandKeysStayInOrderWhileWorkersCrashAndLeadersAreKilled() throws Exception {
+        start(SharedClusters.threeNodes(), "keys-faults", new Behavior(200, 0.002));
+        orderByCustomer();
+
+        for (int kill = 1; kill <= LEADER_KILLS; kill++) {
+            int leader = ClusterView.leader(cluster.clientPort(1), station);
+            int before = published;
+            publishBursts("customer", 1_000);
+            awaitDone(before + 100);
+            cluster.killNode(leader);
+            System.out.printf("Killed node %d with %s of %d messages done%n", leader, doneCounts(), published);
+            awaitDone(before + 1_000);
+            cluster.startNode(leader);
+        }
+        awaitDrained();
+
+        for (GroupWorkers group : groups) {
+            System.out.printf(
+                    "%s: %,d messages done in %,d deliveries, %d out of order%n",
+                    group.protocol,
+                    group.log.doneCount(),
+                    group.log.startCount(),
+                    group.log.violations().size());
+        }
+        groups.forEach(
+                group -> assertThat(group.log.violations()).as(group.protocol).isEmpty());
+    }
+
+    private void start(RunningCluster running, String name, Behavior behavior) throws Exception {
+        cluster = running;
+        station = name;
+        Product.Result created = cluster.run("station", "create", station, "--replicas", "" + cluster.nodes());
+        assertThat(created.exit()).as(created.err()).isZero();
+        try (Connection nats = connect()) {
+            nats.jetStreamManagement()
+                    .addOrUpdateConsumer(
+                            stream(),
+                            ConsumerConfiguration.builder()
+                                    .durable("nats")
+                                    .ackPolicy(AckPolicy.Explicit)
+                                    .ackWait(GroupWorkers.ACK_WAIT)
+                                    .build());
+        }
+        for (String protocol : GroupWorkers.PROTOCOLS) {
+            groups.add(new GroupWorkers(cluster, protocol, station, behavior));
+            groups.getLast().start();
+        }
+        groups.forEach(group -> await(group.protocol + " joins").atMost(TIMEOUT).until(group::hasJoined));
+    }
+
+    private void orderByCustomer() throws Exception {
+        try (Connection nats = connect()) {
+            JetStreamManagement management = nats.jetStreamManagement();
+            for (String group : GroupWorkers.PROTOCOLS) {
+                ConsumerConfiguration config =
+                        management.getConsumerInfo(stream(), group).getConsumerConfiguration();
+                Map<String, String> metadata = new HashMap<>(config.getMetadata());
+                metadata.put(DeliveryPolicy.ORDER_BY, "customer");
+                management.addOrUpdateConsumer(
+                        stream(),
+                        ConsumerConfiguration.builder(config)
+                                .ackWait(GroupWorkers.ACK_WAIT)
+                                .metadata(metadata)
+                                .build());
+            }
+        }
+    }
+
+    /// The messages of a burst are adjacent, so that workers would take them at the same time.
+    private void publishBursts(String prefix, int keyCount) throws Exception {
+        List<String> keys = new ArrayList<>(
+                IntStream.range(0, keyCount).mapToObj(key -> prefix + "-" + key).toList());
+        Collections.shuffle(keys, random);
+        try (Connection nats = connect()) {
+            for (String key : keys) {
+                for (int i = 0; i < MESSAGES_PER_BURST; i++) {
+                    String payload = WorkerLog.payload(key, lastNumbers.merge(key, 1, Integer::sum));
+                    nats.publish(stream() + ".final", payload.getBytes(UTF_8));
+                    published++;
+                }
+            }
+            JetStreamManagement management = nats.jetStreamManagement();
+            await("all messages are stored")
+                    .atMost(TIMEOUT)
+                    .ignoreExceptions()
+                    .until(
+                            () -> management
+                                    .getStreamInfo(stream())
+                                    .getStreamState()
+                                    .getMsgCount(),
+                            stored -> stored == published);
+        }
+    }
+
+    private void awaitDone(int messages) {
+        for (GroupWorkers group : groups) {
+            await(group.protocol + " has done " + messages + " messages")
+                    .atMost(TIMEOUT)
+                    .until(group.log::doneCount, done -> done >= messages);
+            StandstillGuard.moved("workers");
+        }
+    }
+
+    /// Also waits for the redeliveries that lost acks cause.
+    private void awaitDrained() throws Exception {
+        awaitDone(published);
+        try (Connection nats = connect()) {
+            JetStreamManagement management = nats.jetStreamManagement();
+            for (String group : GroupWorkers.PROTOCOLS) {
+                await(group + " has no lag").atMost(TIMEOUT).ignoreExceptions().until(() -> {
+                    ConsumerInfo info = management.getConsumerInfo(stream(), group);
+                    return info.getNumPending() + info.getNumAckPending() == 0;
+                });
+            }
+        }
+    }
+
+    private List<Integer> doneCounts() {
+        return groups.stream().map(group -> group.log.doneCount()).toList();
+    }
+
+    private String stream() {
+        return station + "$1";
+    }
+
+    private Connection connect() {
+        return RawClient.connect(List.of(cluster.clientPort(1)));
+    }
+}
