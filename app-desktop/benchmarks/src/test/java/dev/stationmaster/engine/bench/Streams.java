@@ -7,6 +7,7 @@ import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.StorageType;
 import io.nats.client.api.StreamConfiguration;
 import io.nats.client.api.StreamInfo;
+import java.util.List;
 
 /// The stream that a round works on, through a connection of its own: made empty, deleted at the end.
 final class Streams implements AutoCloseable {
@@ -53,6 +54,17 @@ final class Streams implements AutoCloseable {
                         .maxAckPending(acknowledges ? 20_000 : 0)
                         .build());
         return name;
+    }
+
+    void addConsumer(ConsumerConfiguration config) throws Exception {
+        management.addOrUpdateConsumer(NAME, config);
+    }
+
+    /// Returns when all messages are stored.
+    void publish(List<String> subjects, byte[] payload) throws Exception {
+        subjects.subList(0, subjects.size() - 1).forEach(subject -> connection.publish(subject, payload));
+        connection.jetStream().publish(subjects.getLast(), payload);
+        requireStored(subjects.size());
     }
 
     void requireStored(long messages) throws Exception {
