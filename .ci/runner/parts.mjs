@@ -57,9 +57,9 @@ export const PARTS = [
     tools: ["chromium", "faketime", "iproute", "prometheus"],
     needsRoot: true,
   },
-  { name: "scaling", classes: ["ScalingUnderLoadTest", "FiveNodeTest", "CrashRoundsTest", "ConsumerRoundsTest", "LifecycleTest"], tools: ["cc"] },
+  { name: "scaling", classes: ["ScalingUnderLoadTest", "FiveNodeTest", "CrashRoundsTest", "ConsumerRoundsTest", "KeyOrderWorkersTest", "LifecycleTest"], tools: ["cc"] },
   { name: "upgrades", classes: ["UpgradeTest", "StoredDataTest", "StoredBackupTest"], tools: ["cc", "release-1bffbb1f", "release-e08d671d"] },
-  { name: "simulation", classes: ["SimulationTest", "RatisFaultsTest"] },
+  { name: "simulation", classes: ["SimulationTest", "KeyOrderSimulationTest", "RatisFaultsTest"] },
   {
     name: "power-cuts",
     classes: ["ClusterPowerCutTest", "PowerCutTest", "ProtocolFaultsTest", "SlowFsyncTest"],

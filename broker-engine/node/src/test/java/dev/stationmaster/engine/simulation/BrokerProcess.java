@@ -17,6 +17,7 @@ import dev.stationmaster.engine.origin.Origin;
 import dev.stationmaster.engine.origin.OriginPump;
 import dev.stationmaster.engine.partition.DataMachine;
 import dev.stationmaster.engine.partition.LeaderSide;
+import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.Partitions;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogReplica.Position;
@@ -52,6 +53,7 @@ final class BrokerProcess implements SteppedReplica.Host, SimulatedLog.Host {
     private ReplicaObserver observer;
     private List<Actor> actors = List.of();
     private long pausedUntil;
+    private long ledTerm;
 
     BrokerProcess(Simulation simulation, SimulatedBroker broker) {
         this.simulation = simulation;
@@ -122,13 +124,14 @@ final class BrokerProcess implements SteppedReplica.Host, SimulatedLog.Host {
 
     private LeaderSide leaderSide(GroupScope scope, Partitions partitions) {
         streams = partitions;
-        ClientGateway gateway =
-                new ClientGateway(subject -> simulation.consumerOf(subject) != null, this::sendToClient);
+        ClientGateway gateway = new ClientGateway(
+                subject -> simulation.consumerOf(subject) != null || simulation.keyOrder.isSubscribed(subject),
+                this::sendToClient);
         return new GroupLeader(
                 simulation.seams.leaderScope(scope),
-                partitions,
+                simulation.seams.leaderPartitions(partitions),
                 simulation.seams.router(gateway, this::request),
-                gateway,
+                simulation.seams.deadLetters(new SimulatedDeadLetters(timeline, simulation.keyOrder, this::after)),
                 RecordingBudget.ofHeap(true),
                 node(),
                 "node-" + node(),
@@ -139,8 +142,15 @@ final class BrokerProcess implements SteppedReplica.Host, SimulatedLog.Host {
     }
 
     private void sendToClient(String route, Message message) {
+        if (!isAlive()) {
+            return;
+        }
         SimulatedConsumer consumer = simulation.consumerOf(route);
-        if (isAlive()) {
+        if (consumer == null) {
+            String leadership = "node " + node() + " in term " + ledTerm;
+            KeyOrderWorkload.Sender sender = new KeyOrderWorkload.Sender(node(), leadership, nanos(), this::stream);
+            simulation.keyOrder.onSent(sender, route, message, simulation.network);
+        } else {
             consumer.onSent(route, message);
             simulation.network.send(node(), SimulatedNetwork.CLIENTS, () -> consumer.onReceived(message));
         }
@@ -234,6 +244,7 @@ final class BrokerProcess implements SteppedReplica.Host, SimulatedLog.Host {
     @Override
     public void onElected(long term) {
         timeline.note(node(), "is elected in term " + term);
+        ledTerm = term;
         simulation.onElected(node());
     }
 
@@ -272,6 +283,10 @@ final class BrokerProcess implements SteppedReplica.Host, SimulatedLog.Host {
 
     SimulatedLog log() {
         return log;
+    }
+
+    PartitionView stream(String name) {
+        return streams.named(name);
     }
 
     ReplicaObserver observer() {

@@ -1,23 +1,16 @@
 package dev.stationmaster.engine.simulation;
 
-import dev.stationmaster.engine.delivery.DeadLetterSink;
-import dev.stationmaster.engine.delivery.FailedDelivery;
-import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
-import dev.stationmaster.engine.partition.LeaderSide.DeadLetter;
-import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.router.Subscriber;
 import dev.stationmaster.engine.router.Subscription;
-import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /// What a leader sends out: deliveries and replies go over the network to the clients. Advisories have no
-/// subscriber, and the consumers have no delivery limit, so there are no dead letters.
-record ClientGateway(Predicate<String> subscribed, BiConsumer<String, Message> clients)
-        implements Router, DeadLetterSink {
+/// subscriber.
+record ClientGateway(Predicate<String> subscribed, BiConsumer<String, Message> clients) implements Router {
     @Override
     public boolean deliver(String route, Message message) {
         boolean heard = subscribed.test(route);
@@ -60,27 +53,7 @@ record ClientGateway(Predicate<String> subscribed, BiConsumer<String, Message> c
         throw notSimulated();
     }
 
-    @Override
-    public boolean take(GroupScope context, PartitionView partition, DeadLetter letter, List<FailedDelivery> trail) {
-        throw notSimulated();
-    }
-
-    @Override
-    public boolean keepsGivenUp(PartitionView partition) {
-        return false;
-    }
-
-    @Override
-    public void onStreamDeleted(long streamId) {
-        throw notSimulated();
-    }
-
-    @Override
-    public boolean takeSettled(PartitionView partition, String consumer, long sequence, String reason) {
-        throw notSimulated();
-    }
-
-    private static UnsupportedOperationException notSimulated() {
+    static UnsupportedOperationException notSimulated() {
         return new UnsupportedOperationException("the simulated workload does not lead here");
     }
 }

@@ -25,6 +25,21 @@ enum Invariant {
     /// A consumer's ledger counts each message that was offered to it once: acknowledged, in the backlog, or removed.
     LEDGER_BALANCES,
 
+    /// A message is sent only when its key's previous one is gone, or settled by a committed entry.
+    KEY_PREDECESSOR_SETTLED,
+
+    /// A message is never sent once a later one of its key has been.
+    KEY_NEVER_GOES_BACK,
+
+    /// After a late ack, the key waits for the worker that has the redelivery, unless the leader changes.
+    KEY_WAITS_FOR_HOLDER,
+
+    /// In a group that waits for dead letters, no message passes an unresolved one of its key.
+    KEY_WAITS_FOR_DEAD_LETTER,
+
+    /// A leader does not repeat a failed delivery before the group's backoff has passed.
+    RETRY_WAITS,
+
     /// Each occurrence of a schedule is published once and not early, or a later one reports it as missed.
     OCCURRENCE_ONCE_OR_MISSED,
 

@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
 final class InvariantChecker {
     private final Timeline timeline;
     private final List<SimulatedConsumer> consumers;
+    private final KeyOrderWorkload keyOrder;
     private final List<Publication> publications = new ArrayList<>();
     private final Map<SimulatedStream, NavigableMap<Long, Publication>> stored = new EnumMap<>(SimulatedStream.class);
     private final TreeMap<Long, Observation> history = new TreeMap<>();
@@ -34,8 +35,9 @@ final class InvariantChecker {
 
     private record Channel(BrokerProcess publisher, SimulatedStream stream) {}
 
-    InvariantChecker(Timeline timeline, List<SimulatedConsumer> consumers) {
+    InvariantChecker(Timeline timeline, List<SimulatedConsumer> consumers, KeyOrderWorkload keyOrder) {
         this.timeline = timeline;
+        this.keyOrder = keyOrder;
         this.consumers = consumers;
         SimulatedStream.ALL.forEach(stream -> stored.put(stream, new TreeMap<>()));
         consumers.forEach(consumer -> ledgers.put(consumer.name, new LedgerChecker(timeline, consumer)));
@@ -155,6 +157,11 @@ final class InvariantChecker {
             timeline.fail(Invariant.CONFIRMED_IS_KEPT, "messages are missing from " + state);
         }
         for (Cursor cursor : state.consumers()) {
+            OrderedGroup group = keyOrder.group(cursor.name());
+            if (group != null) {
+                group.checker.onState(state, cursor);
+                continue;
+            }
             SimulatedConsumer consumer = consumers.stream()
                     .filter(one -> one.name.equals(cursor.name()))
                     .findAny()

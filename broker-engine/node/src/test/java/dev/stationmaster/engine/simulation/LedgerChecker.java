@@ -81,7 +81,7 @@ final class LedgerChecker {
         return switch (consumer.stream) {
             case EVENTS -> Set.of(RemovalCause.AGE, RemovalCause.PURGE);
             case STATE -> Set.of(RemovalCause.SIZE, RemovalCause.DELETE);
-            case ORDERS, JOBS, TIMED -> Set.of();
+            case ORDERS, JOBS, TIMED, ACKED -> Set.of();
         };
     }
 

@@ -12,6 +12,7 @@ import dev.stationmaster.engine.ingest.PublishRoutes;
 import dev.stationmaster.engine.leader.ClusterFacts;
 import dev.stationmaster.engine.leader.GroupLeader;
 import dev.stationmaster.engine.leader.StreamLocator;
+import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.MetaCommands;
 import dev.stationmaster.engine.meta.MetaDirectory;
 import dev.stationmaster.engine.meta.MetaMachine;
@@ -205,12 +206,12 @@ final class MoveProcess implements MoveHost, PublishRoutes.Origins, Ticker, Wall
 
     @Override
     public long nanos() {
-        return Timeline.SECOND + timeline.now();
+        return Timeline.SECOND + simulation.suspendedNanos() + timeline.now();
     }
 
     @Override
     public Instant now() {
-        return Instant.ofEpochSecond(1_798_761_600L, clockOffset + timeline.now());
+        return Instant.ofEpochSecond(1_798_761_600L, clockOffset + simulation.suspendedNanos() + timeline.now());
     }
 
     /// This node's replica of one group.
@@ -245,13 +246,13 @@ final class MoveProcess implements MoveHost, PublishRoutes.Origins, Ticker, Wall
         private LeaderSide leaderSide(GroupScope scope, Partitions partitions) {
             streams = partitions;
             ClientGateway gateway = new ClientGateway(
-                    subject -> subject.startsWith(MoveWorkload.INBOX),
-                    (route, message) -> simulation.workload.onSent(node, group, route, message));
+                    subject -> subject.startsWith(MoveWorkload.INBOX) || simulation.keyOrder.isSubscribed(subject),
+                    this::sendToClient);
             return new GroupLeader(
                     scope,
                     partitions,
                     gateway,
-                    gateway,
+                    new SimulatedDeadLetters(timeline, simulation.keyOrder, MoveProcess.this::schedule),
                     RecordingBudget.ofHeap(true),
                     node,
                     "node-" + node,
@@ -259,6 +260,18 @@ final class MoveProcess implements MoveHost, PublishRoutes.Origins, Ticker, Wall
                     AccountUsage.unlimited(),
                     ClusterFacts.NONE,
                     StreamLocator.of(directory::stream, MoveProcess.this::request));
+        }
+
+        private void sendToClient(String route, Message message) {
+            if (simulation.keyOrder.isSubscribed(route)) {
+                // Each step of a move may end a leader's deliveries and begin them again.
+                String leadership = "node %d of %s in term %d after %d steps"
+                        .formatted(node, group, log.term(), simulation.moveSteps());
+                KeyOrderWorkload.Sender sender = new KeyOrderWorkload.Sender(node, leadership, nanos(), streams::named);
+                simulation.keyOrder.onSent(sender, route, message, simulation.network);
+            } else {
+                simulation.workload.onSent(node, group, route, message);
+            }
         }
 
         @Override

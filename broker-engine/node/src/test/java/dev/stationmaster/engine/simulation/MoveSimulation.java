@@ -1,7 +1,9 @@
 package dev.stationmaster.engine.simulation;
 
+import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.HashHistory;
 import dev.stationmaster.engine.meta.MetaCommands;
+import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.Partitions;
 import dev.stationmaster.engine.replication.GroupId;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
 
 /// One run of three nodes that move streams between their groups, decided entirely by a seed. Faults strike at random,
 /// and right after the steps of moves.
-final class MoveSimulation {
+final class MoveSimulation implements KeyOrderWorkload.Cluster {
     static final GroupId HOME = new GroupId("r3-1");
     static final List<GroupId> DATA_GROUPS = List.of(HOME, new GroupId("r1-1"), new GroupId("r1-2"));
     static final List<GroupId> GROUPS =
@@ -36,7 +38,10 @@ final class MoveSimulation {
     final Timeline timeline;
     final Map<GroupId, HashHistory> hashes = new HashMap<>();
     final SimulatedNetwork network;
+    final Scenario scenario;
+    final List<SimulatedStream> streams;
     final MoveWorkload workload;
+    final KeyOrderWorkload keyOrder;
 
     /// The steps after which a fault was injected.
     final Set<String> disturbedSteps = new TreeSet<>();
@@ -46,11 +51,19 @@ final class MoveSimulation {
     private final Map<GroupId, Integer> lastElected = new HashMap<>();
     private final int stepsPerFault;
     private boolean faults;
+    private int moveSteps;
+    private long suspendedNanos;
 
-    private MoveSimulation(long seed) {
+    private MoveSimulation(long seed, Scenario scenario) {
+        this.scenario = scenario;
+        boolean isPlain = scenario == Scenario.PLAIN;
+        streams = List.of(
+                SimulatedStream.ORDERS, SimulatedStream.JOBS, isPlain ? SimulatedStream.STATE : SimulatedStream.ACKED);
         timeline = new Timeline(seed);
         network = new SimulatedNetwork(timeline, NODES.size());
         workload = new MoveWorkload(this);
+        keyOrder = new KeyOrderWorkload(
+                timeline, this, isPlain ? List.of() : List.of(SimulatedStream.ORDERS, SimulatedStream.ACKED));
         stepsPerFault = timeline.oneOf(List.of(4, 10, 30));
         for (GroupId group : GROUPS) {
             members(group)
@@ -66,7 +79,11 @@ final class MoveSimulation {
     }
 
     static MoveSimulation run(long seed) {
-        MoveSimulation simulation = new MoveSimulation(seed);
+        return run(seed, Scenario.PLAIN);
+    }
+
+    static MoveSimulation run(long seed, Scenario scenario) {
+        MoveSimulation simulation = new MoveSimulation(seed, scenario);
         try (LoggedErrors _ = new LoggedErrors(simulation::onLogged)) {
             simulation.runPhases();
         } catch (RuntimeException | AssertionError e) {
@@ -85,15 +102,18 @@ final class MoveSimulation {
     private void runPhases() {
         NODES.forEach(this::start);
         commit(handler -> process(1).proposeMeta(MetaCommands.raiseLevel(), handler));
-        for (SimulatedStream stream : MoveWorkload.STREAMS) {
+        for (SimulatedStream stream : streams) {
             commit(handler -> process(1).proposeMeta(MetaCommands.createStream(stream.config(), HOME), handler));
             commit(handler ->
                     process(1).propose(HOME, new PartitionCommand.CreateStream(stream.id(), stream.config()), handler));
             commit(handler -> process(1).proposeMeta(MetaCommands.ready(stream.id()), handler));
         }
         commit(handler -> process(1).propose(HOME, MoveWorkload.createConsumer(), handler));
+        keyOrder.createCommands()
+                .forEach(command -> commit(handler -> process(1).propose(HOME, command, handler)));
         faults = true;
         workload.start();
+        keyOrder.start();
         requestMoves();
         disturb();
         runFor(FAULT_NANOS);
@@ -101,10 +121,13 @@ final class MoveSimulation {
         network.healPartitions();
         network.setFaultRate(0);
         timeline.note(0, "faults end");
+        keyOrder.onFaultsEnded();
         await(this::firstUnfinished);
         if (timeline.violation() == null) {
-            MoveWorkload.STREAMS.forEach(
-                    stream -> workload.check(stream, copies(stream).getFirst()));
+            keyOrder.checkNothingIsLost();
+            streams.stream()
+                    .filter(stream -> stream != SimulatedStream.ACKED)
+                    .forEach(stream -> workload.check(stream, copies(stream).getFirst()));
         }
     }
 
@@ -153,7 +176,7 @@ final class MoveSimulation {
                 return "moves have not ended: " + process.directory.moves();
             }
         }
-        for (SimulatedStream stream : MoveWorkload.STREAMS) {
+        for (SimulatedStream stream : streams) {
             List<PartitionView> copies = copies(stream);
             if (copies.stream()
                             .map(copy -> ReplicaState.of(stream, copy))
@@ -166,7 +189,7 @@ final class MoveSimulation {
                 return "jobs are not acknowledged";
             }
         }
-        return null;
+        return keyOrder.firstUnfinished();
     }
 
     /// Also checks that the stream is in its group, and in no other.
@@ -175,13 +198,13 @@ final class MoveSimulation {
         List<PartitionView> copies = new ArrayList<>();
         for (GroupId group : DATA_GROUPS) {
             for (int node : members(group)) {
-                Partitions streams = process(node).replicas.get(group).streams;
-                PartitionView copy = streams.named(stream.name());
+                Partitions held = process(node).replicas.get(group).streams;
+                PartitionView copy = held.named(stream.name());
                 boolean right = group.equals(home)
                         ? copy != null
-                                && !streams.isMoving(stream.id())
+                                && !held.isMoving(stream.id())
                                 && copy.config().replicas() == members(group).size()
-                        : copy == null && !streams.isArriving(stream.id());
+                        : copy == null && !held.isArriving(stream.id());
                 if (!right) {
                     timeline.fail(
                             Invariant.REPLICAS_EQUAL,
@@ -198,7 +221,7 @@ final class MoveSimulation {
     private void requestMoves() {
         if (faults) {
             timeline.after(timeline.millis(0, 900), this::requestMoves);
-            SimulatedStream stream = timeline.oneOf(MoveWorkload.STREAMS);
+            SimulatedStream stream = timeline.oneOf(streams);
             GroupId to = timeline.oneOf(DATA_GROUPS);
             timeline.note(0, stream + " is to move to " + to);
             ifAnyUp(process -> process.proposeMeta(MetaCommands.move(stream.id(), stream.name(), to), _ -> {}));
@@ -218,7 +241,7 @@ final class MoveSimulation {
 
     /// A command of a move is proposed.
     void onStep(String step, GroupId group) {
-
+        moveSteps++;
         if (faults && timeline.oneIn(stepsPerFault)) {
             disturbedSteps.add(step);
             timeline.note(0, "a fault follows " + step + " in group " + group);
@@ -296,7 +319,42 @@ final class MoveSimulation {
         ifUp(timeline.oneOf(NODES), task);
     }
 
-    boolean hasFaults() {
+    /// How many commands of moves have been proposed.
+    int moveSteps() {
+        return moveSteps;
+    }
+
+    @Override
+    public boolean hasFaults() {
         return faults;
+    }
+
+    @Override
+    public void send(SimulatedStream stream, GroupRequest request) {
+        ifAnyUp(process -> {
+            StreamRef known = process.directory.stream(stream.id());
+            if (known != null) {
+                process.request(known.group(), request);
+            }
+        });
+    }
+
+    @Override
+    public PartitionView find(SimulatedStream stream) {
+        StreamRef known = process(1) == null ? null : process(1).directory.stream(stream.id());
+        MoveProcess leader = known == null ? null : process(lastElected.get(known.group()));
+        return leader == null
+                ? null
+                : leader.replicas.get(known.group()).streams.named(stream.name());
+    }
+
+    @Override
+    public void suspend(long nanos) {
+        suspendedNanos += nanos;
+        NODES.forEach(node -> ifUp(node, _ -> {}));
+    }
+
+    long suspendedNanos() {
+        return suspendedNanos;
     }
 }

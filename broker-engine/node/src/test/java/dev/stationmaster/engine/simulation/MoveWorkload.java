@@ -24,8 +24,6 @@ import java.util.TreeMap;
 
 /// The publishers and the consumer of a [MoveSimulation], and the checks of what they were told.
 final class MoveWorkload {
-    static final List<SimulatedStream> STREAMS =
-            List.of(SimulatedStream.ORDERS, SimulatedStream.JOBS, SimulatedStream.STATE);
     static final String INBOX = "_INBOX.worker";
 
     /// Followed by the time at which the pull was sent.
@@ -66,14 +64,14 @@ final class MoveWorkload {
     private void publishBursts() {
         if (simulation.hasFaults()) {
             timeline.after(timeline.millis(0, 25), this::publishBursts);
-            SimulatedStream stream = timeline.oneOf(STREAMS);
+            SimulatedStream stream = timeline.oneOf(simulation.streams);
             simulation.ifAnyUp(process -> {
                 for (int left = 1 + timeline.random.nextInt(2); left > 0; left--) {
                     int bytes = large && timeline.oneIn(40) ? 200_000 : timeline.random.nextInt(50);
                     Publication message = new Publication(
                             publications.size(),
                             stream,
-                            timeline.random.nextInt(SimulatedStream.SUBJECTS),
+                            timeline.random.nextInt(simulation.scenario.subjects),
                             bytes,
                             timeline.oneIn(3),
                             null);
@@ -137,12 +135,7 @@ final class MoveWorkload {
     private void send(String subject, String reply, String body) {
         GroupRequest request =
                 new GroupRequest(new Message(subject, reply, HeaderBlock.NONE, body.getBytes(UTF_8)), CLIENT);
-        simulation.ifAnyUp(process -> {
-            StreamRef stream = process.directory.stream(SimulatedStream.JOBS.id());
-            if (stream != null) {
-                process.request(stream.group(), request);
-            }
-        });
+        simulation.send(SimulatedStream.JOBS, request);
     }
 
     /// A leader sends a job, a status or the confirmation of an ack.
@@ -202,7 +195,7 @@ final class MoveWorkload {
                 timeline.fail(Invariant.LEDGER_BALANCES, view.lastSequence() + " jobs were stored, not " + ledger);
             }
         }
-        if (stream == SimulatedStream.STATE && stored.size() > SimulatedStream.SUBJECTS) {
+        if (stream == SimulatedStream.STATE && stored.size() > simulation.scenario.subjects) {
             timeline.fail(Invariant.STORED_AT_MOST_ONCE, "replaced values have returned: " + stored.values());
         }
     }

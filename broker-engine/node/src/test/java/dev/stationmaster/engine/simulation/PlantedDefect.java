@@ -255,7 +255,7 @@ enum PlantedDefect implements Seams {
     }
 
     /// A decorator that forwards every method of a public interface but one.
-    private static <T> T replace(Class<T> type, T target, String method, Function<Object[], Object> replacement) {
+    static <T> T replace(Class<T> type, T target, String method, Function<Object[], Object> replacement) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, called, values) -> {
             try {
                 return called.getName().equals(method) ? replacement.apply(values) : called.invoke(target, values);

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.simulation;
 
 import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.message.QueuePolicy;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -32,11 +33,19 @@ final class Publication {
         this.number = number;
         this.stream = stream;
         this.subject = stream + "." + subject;
-        this.headers = withId ? HeaderBlock.of("Nats-Msg-Id", "id-" + number) : HeaderBlock.NONE;
+        this.headers = withId ? headersWithId(number, stream) : HeaderBlock.NONE;
         this.payload = new byte[Integer.BYTES + bytes];
         this.publisher = publisher;
         Arrays.fill(payload, (byte) number);
         ByteBuffer.wrap(payload).putInt(number);
+    }
+
+    /// In a queue with priorities, it would overtake the messages without an ID.
+    private static byte[] headersWithId(int number, SimulatedStream stream) {
+        byte[] id = HeaderBlock.of("Nats-Msg-Id", "id-" + number);
+        return stream == SimulatedStream.ACKED
+                ? HeaderBlock.appendLines(id, QueuePolicy.PRIORITY_HEADER + ": 9\r\n")
+                : id;
     }
 
     PartitionCommand command() {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /// What must be equal on all replicas of a stream at one log index, apart from the content of its messages.
 record ReplicaState(
@@ -48,6 +49,7 @@ record ReplicaState(
             long ackFloor,
             Map<Long, PartitionView.Pending> pending,
             List<Long> settledAhead,
+            Map<Long, String> heldKeys,
             Ledger ledger) {
         static Cursor of(PartitionView stream, PartitionView.ConsumerView view) {
             List<Long> ahead = new ArrayList<>();
@@ -59,13 +61,14 @@ record ReplicaState(
                     view.ackFloorStreamSequence(),
                     view.pending(),
                     ahead,
+                    new TreeMap<>(view.heldKeys()),
                     Ledger.of(stream, view));
         }
 
         Cursor withoutBacklog() {
             Ledger counters =
                     ledger == null ? null : new Ledger(ledger.acknowledged, ledger.deadLettered, 0, ledger.removed);
-            return new Cursor(name, delivered, deliveries, ackFloor, pending, settledAhead, counters);
+            return new Cursor(name, delivered, deliveries, ackFloor, pending, settledAhead, heldKeys, counters);
         }
 
         boolean isSettled(long sequence) {

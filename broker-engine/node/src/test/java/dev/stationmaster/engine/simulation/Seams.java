@@ -1,9 +1,11 @@
 package dev.stationmaster.engine.simulation;
 
+import dev.stationmaster.engine.delivery.DeadLetterSink;
 import dev.stationmaster.engine.group.GroupMachine;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.origin.Batch;
+import dev.stationmaster.engine.partition.Partitions;
 import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.router.Router;
@@ -21,6 +23,15 @@ interface Seams {
     /// The group as the leader's services see it.
     default GroupScope leaderScope(GroupScope scope) {
         return scope;
+    }
+
+    /// The streams as the leader's services see them.
+    default Partitions leaderPartitions(Partitions partitions) {
+        return partitions;
+    }
+
+    default DeadLetterSink deadLetters(DeadLetterSink sink) {
+        return sink;
     }
 
     /// @param broker takes a request as if a client had sent it

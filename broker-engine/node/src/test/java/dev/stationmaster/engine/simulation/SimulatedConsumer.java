@@ -17,6 +17,8 @@ import java.util.Map;
 /// The client of one durable pull consumer. It pulls through random brokers and acknowledges, rejects or ignores what
 /// it receives.
 final class SimulatedConsumer {
+    static final long ACK_WAIT_NANOS = 700 * Timeline.MILLISECOND;
+
     private static final ClientIdentity CLIENT = new ClientIdentity(1, 1, "", "", "java", false, false);
 
     final String name;
@@ -90,9 +92,7 @@ final class SimulatedConsumer {
     private void send(String subject, String reply, String body) {
         GroupRequest request =
                 new GroupRequest(new Message(subject, reply, HeaderBlock.NONE, body.getBytes(UTF_8)), CLIENT);
-        SimulatedBroker broker = timeline.oneOf(simulation.brokers);
-        simulation.network.send(
-                SimulatedNetwork.CLIENTS, broker.node, () -> broker.ifUp(process -> process.request(request)));
+        simulation.send(stream, request);
     }
 
     PartitionCommand createCommand() {
@@ -100,6 +100,16 @@ final class SimulatedConsumer {
     }
 
     static PartitionCommand createCommand(String name, SimulatedStream stream, String filter) {
+        return createCommand(name, stream, filter, -1, 32, Map.of());
+    }
+
+    static PartitionCommand createCommand(
+            String name,
+            SimulatedStream stream,
+            String filter,
+            int deliveriesMax,
+            int ackPendingMax,
+            Map<String, String> metadata) {
         ConsumerConfig config = new ConsumerConfig(
                 name,
                 true,
@@ -109,8 +119,8 @@ final class SimulatedConsumer {
                 0,
                 0,
                 ConsumerConfig.AckPolicy.EXPLICIT,
-                700 * Timeline.MILLISECOND,
-                -1,
+                ACK_WAIT_NANOS,
+                deliveriesMax,
                 List.of(),
                 filter.isEmpty() ? List.of() : List.of(filter),
                 !filter.isEmpty(),
@@ -118,7 +128,7 @@ final class SimulatedConsumer {
                 0,
                 "",
                 512,
-                32,
+                ackPendingMax,
                 0,
                 false,
                 false,
@@ -131,7 +141,7 @@ final class SimulatedConsumer {
                 0,
                 false,
                 false,
-                Map.of(),
+                metadata,
                 false,
                 PriorityGroups.NONE);
         return new PartitionCommand.PutConsumer(stream.id(), name, config, PartitionCommand.Action.CREATE_OR_UPDATE);

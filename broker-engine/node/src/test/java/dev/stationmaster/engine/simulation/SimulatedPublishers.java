@@ -4,21 +4,16 @@ import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Publishes bursts of messages through random brokers, and retries those that have a message id.
 final class SimulatedPublishers {
     /// Enough to fill a few segments, and less than a stream's limit.
     private static final long LARGE_BYTES_MAX = 2_500_000;
 
-    private static final List<SimulatedStream> WEIGHTED = List.of(
-            SimulatedStream.ORDERS,
-            SimulatedStream.ORDERS,
-            SimulatedStream.JOBS,
-            SimulatedStream.STATE,
-            SimulatedStream.EVENTS);
-
     private final Simulation simulation;
     private final Timeline timeline;
+    private final List<SimulatedStream> weighted;
 
     /// The broker of each publish that has no answer yet.
     private final List<BrokerProcess> unanswered = new ArrayList<>();
@@ -28,10 +23,13 @@ final class SimulatedPublishers {
 
     private long largeBytes;
 
-    SimulatedPublishers(Simulation simulation) {
+    /// @param streams the first gets twice the messages of the others
+    SimulatedPublishers(Simulation simulation, List<SimulatedStream> streams) {
         this.simulation = simulation;
         this.timeline = simulation.timeline;
-        this.large = timeline.oneIn(10) ? timeline.oneOf(SimulatedStream.ALL) : null;
+        this.weighted =
+                Stream.concat(Stream.of(streams.getFirst()), streams.stream()).toList();
+        this.large = timeline.oneIn(10) ? timeline.oneOf(streams) : null;
     }
 
     /// Publishes until the faults end.
@@ -51,7 +49,7 @@ final class SimulatedPublishers {
     }
 
     private Publication next(BrokerProcess process) {
-        SimulatedStream stream = timeline.oneOf(WEIGHTED);
+        SimulatedStream stream = timeline.oneOf(weighted);
         int bytes = timeline.random.nextInt(100);
         if (stream == large && largeBytes < LARGE_BYTES_MAX) {
             bytes = timeline.random.nextInt(150_000);
@@ -60,7 +58,7 @@ final class SimulatedPublishers {
         Publication message = new Publication(
                 simulation.checker.publications(),
                 stream,
-                timeline.random.nextInt(SimulatedStream.SUBJECTS),
+                timeline.random.nextInt(simulation.scenario.subjects),
                 bytes,
                 stream.keepsUnacknowledged() && timeline.oneIn(3),
                 process);

@@ -6,7 +6,7 @@ import dev.stationmaster.engine.stream.StreamFeatures;
 import java.util.List;
 import java.util.Map;
 
-/// The streams of the workload. Each takes the subjects `NAME.0` to `NAME.2`.
+/// The streams of the workload. Each takes the subjects `NAME.0`, `NAME.1` and so on.
 enum SimulatedStream {
     /// Keeps every message.
     ORDERS(Retention.LIMITS, -1, 0),
@@ -21,12 +21,13 @@ enum SimulatedStream {
     EVENTS(Retention.LIMITS, -1, 2 * Timeline.SECOND),
 
     /// Has schedules, TTLs and atomic batches. Only [TimedWorkload] publishes to it.
-    TIMED(Retention.LIMITS, -1, 0);
+    TIMED(Retention.LIMITS, -1, 0),
+
+    /// Keeps a message until each group has acknowledged it or given it up, as an ack-based station does.
+    ACKED(Retention.INTEREST, -1, 0);
 
     /// The streams of [Publication]s.
-    static final List<SimulatedStream> ALL = List.of(ORDERS, JOBS, STATE, EVENTS);
-
-    static final int SUBJECTS = 3;
+    static final List<SimulatedStream> ALL = List.of(ORDERS, JOBS, STATE, EVENTS, ACKED);
 
     /// Never reached; it makes the segments as small as they can be, 1 MiB.
     private static final long BYTES_MAX = 8 << 20;
@@ -89,6 +90,6 @@ enum SimulatedStream {
                 StreamConfig.ConsumerLimits.NONE,
                 Map.of(),
                 0,
-                false);
+                this == ACKED);
     }
 }

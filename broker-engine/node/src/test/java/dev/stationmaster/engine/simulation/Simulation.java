@@ -1,6 +1,8 @@
 package dev.stationmaster.engine.simulation;
 
+import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.HashHistory;
+import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
@@ -13,7 +15,7 @@ import java.util.function.Supplier;
 
 /// One run of a cluster of three or five brokers, decided entirely by a seed: set-up, a workload under faults, and
 /// recovery without them. It ends at the first violated [Invariant].
-final class Simulation {
+final class Simulation implements KeyOrderWorkload.Cluster {
     /// The one group of the cluster. All brokers are its members, whatever the name says.
     static final GroupId GROUP = new GroupId("r5");
 
@@ -23,12 +25,15 @@ final class Simulation {
 
     final Timeline timeline;
     final Seams seams;
+    final Scenario scenario;
+    final KeyOrderWorkload keyOrder;
     final SimulatedNetwork network;
     final InvariantChecker checker;
     final HashHistory hashes = new HashHistory();
     final TimedChecker timedChecker;
     final List<SimulatedBroker> brokers = new ArrayList<>();
 
+    private final List<SimulatedStream> streams;
     private final List<SimulatedConsumer> consumers;
     private final SimulatedPublishers publishers;
     private final FaultInjector injector;
@@ -37,33 +42,47 @@ final class Simulation {
     private boolean faults;
     private int created;
 
-    private Simulation(long seed, Seams seams) {
+    private Simulation(long seed, Seams seams, Scenario scenario) {
         this.timeline = new Timeline(seed);
+        this.scenario = scenario;
         this.seams = seams;
         int nodes = timeline.oneIn(3) ? 5 : 3;
         this.network = new SimulatedNetwork(timeline, nodes);
         for (int node = 1; node <= nodes; node++) {
             brokers.add(new SimulatedBroker(this, node));
         }
-        this.consumers = List.of(
-                new SimulatedConsumer(this, "all", SimulatedStream.ORDERS, ""),
-                new SimulatedConsumer(this, "filtered", SimulatedStream.ORDERS, "ORDERS.0"),
-                new SimulatedConsumer(this, "worker", SimulatedStream.JOBS, ""),
-                new SimulatedConsumer(this, "expiring", SimulatedStream.EVENTS, "EVENTS.0"),
-                new SimulatedConsumer(this, "replaced", SimulatedStream.STATE, ""));
-        this.checker = new InvariantChecker(timeline, consumers);
+        boolean isPlain = scenario == Scenario.PLAIN;
+        this.streams = isPlain
+                ? List.of(SimulatedStream.ORDERS, SimulatedStream.JOBS, SimulatedStream.STATE, SimulatedStream.EVENTS)
+                : List.of(SimulatedStream.ACKED, SimulatedStream.ORDERS, SimulatedStream.STATE, SimulatedStream.EVENTS);
+        this.consumers = isPlain ? plainConsumers() : List.of();
+        this.keyOrder = new KeyOrderWorkload(timeline, this, isPlain ? List.of() : streams);
+        this.checker = new InvariantChecker(timeline, consumers, keyOrder);
         this.timedChecker = new TimedChecker(
                 timeline,
                 () -> brokers.stream()
                         .mapToLong(SimulatedBroker::latestWallClockNanos)
                         .max()
                         .orElseThrow());
-        this.publishers = new SimulatedPublishers(this);
+        this.publishers = new SimulatedPublishers(this, streams);
         this.injector = new FaultInjector(this);
     }
 
+    private List<SimulatedConsumer> plainConsumers() {
+        return List.of(
+                new SimulatedConsumer(this, "all", SimulatedStream.ORDERS, ""),
+                new SimulatedConsumer(this, "filtered", SimulatedStream.ORDERS, "ORDERS.0"),
+                new SimulatedConsumer(this, "worker", SimulatedStream.JOBS, ""),
+                new SimulatedConsumer(this, "expiring", SimulatedStream.EVENTS, "EVENTS.0"),
+                new SimulatedConsumer(this, "replaced", SimulatedStream.STATE, ""));
+    }
+
     static Simulation run(long seed, Seams seams) {
-        Simulation simulation = new Simulation(seed, seams);
+        return run(seed, seams, Scenario.PLAIN);
+    }
+
+    static Simulation run(long seed, Seams seams, Scenario scenario) {
+        Simulation simulation = new Simulation(seed, seams, scenario);
         try (LoggedErrors _ = new LoggedErrors(simulation::onLogged)) {
             simulation.runPhases();
         } catch (RuntimeException | AssertionError e) {
@@ -75,9 +94,13 @@ final class Simulation {
     private void runPhases() {
         brokers.forEach(SimulatedBroker::start);
         List<PartitionCommand> setUp = new ArrayList<>();
-        for (SimulatedStream stream : SimulatedStream.values()) {
+        for (SimulatedStream stream : streams) {
             setUp.add(new PartitionCommand.CreateStream(stream.id(), stream.config()));
         }
+        if (scenario == Scenario.PLAIN) {
+            setUp.add(new PartitionCommand.CreateStream(SimulatedStream.TIMED.id(), SimulatedStream.TIMED.config()));
+        }
+        setUp.addAll(keyOrder.createCommands());
         consumers.forEach(consumer -> setUp.add(consumer.createCommand()));
         create(setUp);
         await(() -> created == setUp.size() ? null : "streams and consumers are not created");
@@ -87,7 +110,10 @@ final class Simulation {
 
         faults = true;
         publishers.start();
-        new TimedWorkload(this).start();
+        if (scenario == Scenario.PLAIN) {
+            new TimedWorkload(this).start();
+        }
+        keyOrder.start();
         consumers.forEach(SimulatedConsumer::start);
         injector.start();
         runFor(FAULT_NANOS);
@@ -96,9 +122,13 @@ final class Simulation {
         injector.heal();
         timeline.note(0, "faults end");
         long faultsEndNanos = lastElected.wallClockNanos();
+        keyOrder.onFaultsEnded();
         await(this::firstUnfinished);
-        await(() -> timedChecker.firstUnfinished(faultsEndNanos));
+        if (scenario == Scenario.PLAIN) {
+            await(() -> timedChecker.firstUnfinished(faultsEndNanos));
+        }
         if (timeline.violation() == null) {
+            keyOrder.checkNothingIsLost();
             checker.checkLastValues();
         }
         brokers.forEach(SimulatedBroker::countRepairs);
@@ -152,6 +182,10 @@ final class Simulation {
             if (broker.process() == null || broker.process().appliedIndex() != lastElected.store.lastIndex()) {
                 return "node " + broker.node + " has not caught up";
             }
+        }
+        String backlog = keyOrder.firstUnfinished();
+        if (backlog != null) {
+            return backlog;
         }
         for (SimulatedBroker broker : brokers) {
             boolean[] intact = {false};
@@ -214,7 +248,25 @@ final class Simulation {
         return null;
     }
 
-    boolean hasFaults() {
+    @Override
+    public boolean hasFaults() {
         return faults;
+    }
+
+    @Override
+    public void send(SimulatedStream stream, GroupRequest request) {
+        SimulatedBroker broker = timeline.oneOf(brokers);
+        network.send(SimulatedNetwork.CLIENTS, broker.node, () -> broker.ifUp(process -> process.request(request)));
+    }
+
+    @Override
+    public PartitionView find(SimulatedStream stream) {
+        return lastElected.process() == null ? null : lastElected.process().stream(stream.name());
+    }
+
+    @Override
+    public void suspend(long nanos) {
+        brokers.forEach(broker -> broker.shiftClocks(nanos, nanos));
+        brokers.forEach(broker -> broker.ifUp(_ -> {}));
     }
 }

@@ -55,15 +55,15 @@ class SimulationTest {
         clusterSizes.add(run.brokers.size());
         steps += run.timeline.steps();
         confirmed += run.checker.confirmed();
-        requireNoViolation(seed, run.timeline);
+        requireNoViolation(seed, run.timeline, SimulationTest.class);
     }
 
-    private static void requireNoViolation(long seed, Timeline timeline) {
+    static void requireNoViolation(long seed, Timeline timeline, Class<?> test) {
         Timeline.Violation violation = timeline.violation();
         if (violation != null) {
             fail(
-                    "Seed %d violates %s. Replay: ./verify --seed %d SimulationTest%n%s",
-                    seed, violation.invariant(), seed, String.join("\n", timeline.trace()));
+                    "Seed %d violates %s. Replay: ./verify --seed %d %s%n%s",
+                    seed, violation.invariant(), seed, test.getSimpleName(), String.join("\n", timeline.trace()));
         }
     }
 
@@ -107,7 +107,7 @@ class SimulationTest {
 
     private static void simulateMoves(long seed, Set<String> disturbed) {
         MoveSimulation run = MoveSimulation.run(seed);
-        requireNoViolation(seed, run.timeline);
+        requireNoViolation(seed, run.timeline, SimulationTest.class);
         disturbed.addAll(run.disturbedSteps);
     }
 

@@ -1,0 +1,88 @@
+package dev.stationmaster.engine.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import dev.stationmaster.engine.simulation.KeyOrderChecker.Case;
+import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.TestRun;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Runs both simulations with groups that are ordered by key (docs/testing.md), and proves their checker.
+@IntegrationTest
+class KeyOrderSimulationTest {
+    private static final int SEEDS_PER_DEFECT = 20;
+
+    private final Map<Case, Long> cases = new EnumMap<>(Case.class);
+
+    @TestFactory
+    Stream<DynamicTest> keysStayInOrderUnderFaults() {
+        return runs(TestRun.repetitions(40, 2_000), seed -> {
+            Simulation run = Simulation.run(seed, Seams.UNCHANGED, Scenario.KEY_ORDER);
+            check(seed, run.timeline, run.keyOrder);
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> keysStayInOrderWhileStreamsMove() {
+        return runs(TestRun.repetitions(4, 100), seed -> {
+            MoveSimulation run = MoveSimulation.run(seed, Scenario.KEY_ORDER);
+            check(seed, run.timeline, run.keyOrder);
+        });
+    }
+
+    /// Takes further seeds while a case is missing.
+    private Stream<DynamicTest> runs(int seeds, LongConsumer simulation) {
+        Stream<DynamicTest> runs = LongStream.range(TestRun.seed(), TestRun.seed() + seeds)
+                .mapToObj(seed -> dynamicTest("seed " + seed, () -> simulation.accept(seed)));
+        return Stream.concat(runs, Stream.of(dynamicTest("every case happened", () -> {
+            for (int extra = 0; extra < SEEDS_PER_DEFECT && cases.size() < Case.values().length; extra++) {
+                simulation.accept(TestRun.seed() + seeds + extra);
+            }
+            System.out.printf("Simulated %d seeds from %d: %s%n", seeds, TestRun.seed(), cases);
+            assertThat(cases).containsOnlyKeys(Case.values());
+        })));
+    }
+
+    private void check(long seed, Timeline timeline, KeyOrderWorkload workload) {
+        workload.cases().forEach((kind, count) -> cases.merge(kind, count, Long::sum));
+        SimulationTest.requireNoViolation(seed, timeline, getClass());
+    }
+
+    @Test
+    void theSameSeedGivesTheSameTrace() {
+        assertThat(fingerprint()).isEqualTo(fingerprint());
+    }
+
+    private static long fingerprint() {
+        return Simulation.run(TestRun.seed(), Seams.UNCHANGED, Scenario.KEY_ORDER)
+                .timeline
+                .fingerprint();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aPlantedDefectIsFoundWithinTwentySeeds(KeyOrderDefect defect) {
+        OptionalLong seed = LongStream.rangeClosed(1, SEEDS_PER_DEFECT)
+                .filter(candidate -> {
+                    Timeline.Violation violation = Simulation.run(candidate, defect, Scenario.KEY_ORDER)
+                            .timeline
+                            .violation();
+                    return violation != null && violation.invariant() == defect.invariant;
+                })
+                .findFirst();
+
+        assertThat(seed).as("a seed that violates %s", defect.invariant).isPresent();
+        System.out.printf("%s violates %s at seed %d%n", defect, defect.invariant, seed.getAsLong());
+    }
+}

@@ -1,0 +1,17 @@
+package dev.stationmaster.engine.simulation;
+
+/// The consumers that a simulation has.
+enum Scenario {
+    /// Plain pull consumers.
+    PLAIN(3),
+
+    /// A [KeyOrderWorkload].
+    KEY_ORDER(6);
+
+    /// How many subjects of each stream are published to.
+    final int subjects;
+
+    Scenario(int subjects) {
+        this.subjects = subjects;
+    }
+}
