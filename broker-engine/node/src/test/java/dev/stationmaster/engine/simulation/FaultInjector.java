@@ -38,6 +38,11 @@ final class FaultInjector {
             enabled.add(this::flipBits);
             enabled.add(this::flipBits);
         }
+        if (simulation.scenario == Scenario.KEY_ORDER && timeline.oneIn(3)) {
+            // Other faults would keep the next leader from getting ahead of the frozen one.
+            enabled.clear();
+            enabled.add(this::maybeFreezeLeader);
+        }
     }
 
     /// Injects faults until [Simulation#hasFaults] ends.
@@ -100,8 +105,19 @@ final class FaultInjector {
     }
 
     private void pause() {
-        victim().ifUp(process -> {
-            long nanos = timeline.millis(50, 2000);
+        pause(victim(), 50, 2000);
+    }
+
+    /// For so long that the next leader delivers the messages again, and then their successors.
+    private void maybeFreezeLeader() {
+        if (timeline.oneIn(3)) {
+            pause(simulation.lastElected(), 1000, 4000);
+        }
+    }
+
+    private void pause(SimulatedBroker broker, int millisMin, int millisMax) {
+        broker.ifUp(process -> {
+            long nanos = timeline.millis(millisMin, millisMax);
             timeline.count(FaultKind.PROCESS_PAUSED);
             timeline.note(process.node(), "pauses for " + nanos / Timeline.MILLISECOND + " ms");
             process.pause(nanos);

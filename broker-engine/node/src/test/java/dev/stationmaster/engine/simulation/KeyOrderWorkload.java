@@ -100,9 +100,9 @@ final class KeyOrderWorkload {
         cluster.send(stream, request);
     }
 
-    /// Once all dead letters are resolved, skips the time for which a leader may still hold their keys.
+    /// Skips the time for which a leader may hold the key of a resolved dead letter.
     void onFaultsEnded() {
-        timeline.after(10 * Timeline.SECOND, () -> {
+        timeline.after(4 * Timeline.SECOND, () -> {
             if (groups.values().stream().anyMatch(this::holdsKey)) {
                 timeline.note(0, "a key is still held; five minutes pass");
                 cluster.suspend(UNSEEN_DEAD_LETTER_NANOS);

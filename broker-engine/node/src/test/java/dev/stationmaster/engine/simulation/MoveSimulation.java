@@ -57,13 +57,13 @@ final class MoveSimulation implements KeyOrderWorkload.Cluster {
     private MoveSimulation(long seed, Scenario scenario) {
         this.scenario = scenario;
         boolean isPlain = scenario == Scenario.PLAIN;
-        streams = List.of(
-                SimulatedStream.ORDERS, SimulatedStream.JOBS, isPlain ? SimulatedStream.STATE : SimulatedStream.ACKED);
+        // The meta group numbers them in this order.
+        streams = isPlain ? List.of(SimulatedStream.ORDERS, SimulatedStream.JOBS, SimulatedStream.STATE) : List.of(SimulatedStream.ORDERS, SimulatedStream.JOBS, SimulatedStream.STATE, SimulatedStream.ACKED);
         timeline = new Timeline(seed);
         network = new SimulatedNetwork(timeline, NODES.size());
         workload = new MoveWorkload(this);
         keyOrder = new KeyOrderWorkload(
-                timeline, this, isPlain ? List.of() : List.of(SimulatedStream.ORDERS, SimulatedStream.ACKED));
+                timeline, this, isPlain ? List.of() : List.of(SimulatedStream.ORDERS, SimulatedStream.STATE, SimulatedStream.ACKED));
         stepsPerFault = timeline.oneOf(List.of(4, 10, 30));
         for (GroupId group : GROUPS) {
             members(group)

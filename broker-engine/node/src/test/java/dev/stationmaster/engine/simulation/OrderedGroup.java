@@ -54,7 +54,9 @@ final class OrderedGroup {
     PartitionCommand createCommand() {
         Map<String, String> metadata = new HashMap<>(policy.toMetadata());
         queue.ifPresent(settings -> metadata.put(QueuePolicy.METADATA_KEY, settings.format()));
-        return SimulatedConsumer.createCommand(name, stream, "", deliveriesMax, ackPendingMax, metadata);
+        // A queue needs a filter.
+        String filter = queue.isPresent() ? stream + ".*" : "";
+        return SimulatedConsumer.createCommand(name, stream, filter, deliveriesMax, ackPendingMax, metadata);
     }
 
     /// Whether a limit of the stream or the queue can remove an unsettled message.

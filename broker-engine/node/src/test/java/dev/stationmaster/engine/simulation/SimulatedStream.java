@@ -17,14 +17,14 @@ enum SimulatedStream {
     /// Keeps the last message of each subject, as a key-value bucket does.
     STATE(Retention.LIMITS, 1, 0),
 
+    /// Keeps a message until each group has acknowledged it or given it up, as an ack-based station does.
+    ACKED(Retention.INTEREST, -1, 0),
+
     /// Loses messages by age and by purges.
     EVENTS(Retention.LIMITS, -1, 2 * Timeline.SECOND),
 
     /// Has schedules, TTLs and atomic batches. Only [TimedWorkload] publishes to it.
-    TIMED(Retention.LIMITS, -1, 0),
-
-    /// Keeps a message until each group has acknowledged it or given it up, as an ack-based station does.
-    ACKED(Retention.INTEREST, -1, 0);
+    TIMED(Retention.LIMITS, -1, 0);
 
     /// The streams of [Publication]s.
     static final List<SimulatedStream> ALL = List.of(ORDERS, JOBS, STATE, EVENTS, ACKED);
