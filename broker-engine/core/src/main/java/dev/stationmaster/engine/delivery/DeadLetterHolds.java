@@ -90,14 +90,16 @@ final class DeadLetterHolds {
             return;
         }
         List<Long> asked = List.copyOf(held);
+        // The lookup may miss a dead letter that is taken while it runs.
+        Set<Long> expected = Set.copyOf(seen);
         consumer.stream
                 .deadLetters()
                 .findUnresolved(consumer.partition, consumer.name(), asked)
-                .whenComplete((unresolved, _) -> consumer.context.execute(() -> onResult(asked, unresolved)));
+                .whenComplete((unresolved, _) -> consumer.context.execute(() -> onResult(asked, expected, unresolved)));
     }
 
     /// @param unresolved null if the lookup has failed
-    private void onResult(List<Long> asked, @Nullable Set<Long> unresolved) {
+    private void onResult(List<Long> asked, Set<Long> expected, @Nullable Set<Long> unresolved) {
         isWatching = false;
         if (isClosed || consumer.isRetired()) {
             return;
@@ -108,7 +110,7 @@ final class DeadLetterHolds {
         } else {
             seen.addAll(unresolved);
             for (long sequence : asked) {
-                if (!unresolved.contains(sequence) && isResolved(sequence, now)) {
+                if (!unresolved.contains(sequence) && (expected.contains(sequence) || isAbandoned(sequence, now))) {
                     consumer.recorder.draft().settled(sequence);
                     blocking.remove(sequence);
                     onResolved.accept(sequence);
@@ -118,9 +120,9 @@ final class DeadLetterHolds {
         maybeWatch();
     }
 
-    private boolean isResolved(long missing, long nowTicks) {
-        return seen.contains(missing)
-                || !consumer.stream.keepsGivenUp()
+    /// Whether a dead letter that this leader has never seen will not appear any more.
+    private boolean isAbandoned(long missing, long nowTicks) {
+        return !consumer.stream.keepsGivenUp()
                 || (nowTicks - missingSinceTicks.computeIfAbsent(missing, _ -> nowTicks) >= UNSEEN_NANOS
                         && !mayBeRestoring());
     }

@@ -19,7 +19,7 @@ interface DeliveryOrder {
     /// At least the number of messages that could be delivered now, redeliveries included.
     long available();
 
-    /// Whether [#next] has stopped searching for this turn of the loop, and continues in another.
+    /// Whether [#next] has not finished its search, and continues it in a later turn of the loop.
     default boolean isSearching() {
         return false;
     }
@@ -27,6 +27,11 @@ interface DeliveryOrder {
     /// Whether the delivery may be sent only once its progress record is applied.
     default boolean needsRecordFirst(long sequence) {
         return false;
+    }
+
+    /// Sends deliveries whose progress record is applied, now or later.
+    default void sendRecorded(Runnable send) {
+        send.run();
     }
 
     /// Sees a client's reply before it is applied, and returns the one to apply.

@@ -42,6 +42,7 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
     private final OrderKey key;
     private final KeyLanes lanes = new KeyLanes();
     private final KeyReleases releases;
+    private final DeliveryFence fence;
 
     /// The heads that may be deliverable.
     private final TreeSet<Long> ready = new TreeSet<>();
@@ -67,6 +68,7 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
         this.waiting = waiting;
         this.key = key;
         this.releases = new KeyReleases(consumer, replicated, this::onHeadReleased);
+        this.fence = new DeliveryFence(consumer.context, consumer.stream.takeoverEndTicks(), this::deliverSoon);
         replicated.heldKeys().forEach((sequence, heldKey) -> {
             lanes.add(heldKey, sequence, consumer.context.ticker());
             inheritedHolds.add(sequence);
@@ -96,8 +98,8 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
 
     @Override
     public @Nullable StoredMessage next() {
-        isSearching = false;
-        if (isStalled()) {
+        isSearching = !fence.isOpen();
+        if (isSearching || isStalled()) {
             return null;
         }
         for (int work = SEARCH_WORK; work > 0; ) {
@@ -317,6 +319,11 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
     public boolean needsRecordFirst(long sequence) {
         DeliveryState.Entry entry = state.entry(sequence);
         return sequence > replicated.deliveredStreamSequence() || (entry != null && entry.delayedUntil > 0);
+    }
+
+    @Override
+    public void sendRecorded(Runnable send) {
+        fence.whenOpen(send);
     }
 
     @Override

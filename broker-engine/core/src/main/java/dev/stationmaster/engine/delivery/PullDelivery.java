@@ -201,7 +201,7 @@ public sealed class PullDelivery extends ConsumerDelivery permits QueueDelivery 
         if (!held.isEmpty()) {
             List<Held> batch = held;
             held = new ArrayList<>();
-            recorder.flushThen(() -> sendHeld(batch));
+            recorder.flushThen(() -> order().sendRecorded(() -> sendHeld(batch)));
         }
         recorder.changed();
         wake();
@@ -311,6 +311,9 @@ public sealed class PullDelivery extends ConsumerDelivery permits QueueDelivery 
     }
 
     private void sendHeld(List<Held> batch) {
+        if (isClosed()) {
+            return;
+        }
         long now = context.ticker();
         for (Held delivery : batch) {
             if (router.deliver(delivery.pull().inbox, delivery.frame())) {

@@ -59,7 +59,7 @@ public final class PushDelivery extends ConsumerDelivery {
         if (!held.isEmpty()) {
             List<Held> batch = held;
             held = new ArrayList<>();
-            recorder.flushThen(() -> sendHeld(batch));
+            recorder.flushThen(() -> order().sendRecorded(() -> sendHeld(batch)));
         }
         recorder.changed();
         wake();
@@ -113,6 +113,9 @@ public final class PushDelivery extends ConsumerDelivery {
     }
 
     private void sendHeld(List<Held> batch) {
+        if (isClosed()) {
+            return;
+        }
         long now = context.ticker();
         for (Held delivery : batch) {
             if (router.deliver(config().deliverSubject(), delivery.frame())) {

@@ -36,6 +36,7 @@ public final class StreamDelivery {
     private final StreamCopiers copies;
     private final DeliveryRecorder deliveryRecorder;
     private long storedCount;
+    private long takeoverEndTicks = Long.MIN_VALUE;
     private boolean closed;
 
     public StreamDelivery(DeliveryHost host, PartitionView partition) {
@@ -50,9 +51,17 @@ public final class StreamDelivery {
     public void open() {
         deliveryRecorder.open();
         copies.follow();
+        if (!partition.consumers().isEmpty()) {
+            takeoverEndTicks = context().ticker() + DeliveryFence.TAKEOVER_NANOS;
+        }
         for (ConsumerView view : partition.consumers()) {
             openReplicated(view);
         }
+    }
+
+    /// Until when an earlier leader may still send deliveries through a [DeliveryFence].
+    long takeoverEndTicks() {
+        return takeoverEndTicks;
     }
 
     public PartitionView partition() {

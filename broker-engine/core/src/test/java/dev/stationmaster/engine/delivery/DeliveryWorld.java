@@ -39,6 +39,9 @@ public final class DeliveryWorld implements DeadLetterSink {
     /// The sequences whose dead letters are neither resent nor dropped; null while that is unknown.
     Set<Long> unresolved = new HashSet<>();
 
+    /// Replaces the result of lookups, unless it is null.
+    CompletableFuture<Set<Long>> slowLookup;
+
     public GroupLeader desk;
     private int replies;
 
@@ -150,6 +153,9 @@ public final class DeliveryWorld implements DeadLetterSink {
 
     @Override
     public CompletableFuture<Set<Long>> findUnresolved(PartitionView partition, String consumer, List<Long> sequences) {
+        if (slowLookup != null) {
+            return slowLookup;
+        }
         return unresolved == null
                 ? CompletableFuture.failedFuture(new IllegalStateException("the database is down"))
                 : CompletableFuture.completedFuture(Set.copyOf(unresolved));

@@ -22,6 +22,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -132,6 +134,9 @@ class OrderByKeyTest {
         failOver();
         store("c");
         pull(100);
+        world.group.advance(990);
+        assertThat(received()).isEmpty();
+        world.group.advance(10);
         assertThat(received()).containsExactly(5L);
         reply(5, "");
         reply(1, "");
@@ -141,6 +146,69 @@ class OrderByKeyTest {
         world.group.advance(ACK_WAIT_MILLIS + 10);
         assertThat(received()).containsExactly(3L);
         assertThat(world.deadLetters).isEmpty();
+    }
+
+    @Test
+    void aLeaderThatWasFrozenDuringAConfirmationAsksAgainBeforeItDelivers() {
+        group("", BY_HEADER);
+        store("a");
+        pull(100);
+        received();
+        world.group.serving = false;
+        world.group.advance(ACK_WAIT_MILLIS + 10);
+
+        for (int freeze = 0; freeze < 3; freeze++) {
+            world.group.advance(2000);
+            world.group.runRetries();
+        }
+        assertThat(received()).isEmpty();
+
+        // Confirmations that only outlast the lease are enough.
+        for (int confirmation = 0; confirmation < 4; confirmation++) {
+            world.group.advance(200);
+            world.group.runRetries();
+        }
+        assertThat(received()).containsExactly(1L);
+    }
+
+    @Test
+    void aLeaderThatWasFrozenDuringACommitAsksAgainBeforeItDelivers() {
+        group("", BY_HEADER);
+        store("a");
+        world.group.refusing = true;
+        pull(100);
+        world.group.serving = false;
+        world.group.advance(2000);
+
+        world.group.refusing = false;
+        world.group.advance(100);
+        assertThat(received()).isEmpty();
+
+        world.group.confirmRight();
+        assertThat(received()).containsExactly(1L);
+    }
+
+    @Test
+    void aLookupThatBeganBeforeTheDeadLetterWasTakenDoesNotReleaseItsKey() {
+        group("", WAITS);
+        store("a", "a");
+        pull(100);
+        received();
+        CompletableFuture<Set<Long>> lookup = new CompletableFuture<>();
+        world.slowLookup = lookup;
+        world.unnamed = true;
+        reply(1, "+TERM bad");
+        world.group.advance(1500);
+        world.unnamed = false;
+        world.group.advance(1000);
+
+        world.slowLookup = null;
+        lookup.complete(Set.of());
+        world.group.run();
+        world.group.advance(10_000);
+
+        assertThat(world.deadLetters).containsExactly("g#1*1 bad");
+        assertThat(received()).isEmpty();
     }
 
     @Test
