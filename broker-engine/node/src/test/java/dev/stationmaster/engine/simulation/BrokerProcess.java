@@ -131,7 +131,8 @@ final class BrokerProcess implements SteppedReplica.Host, SimulatedLog.Host {
                 simulation.seams.leaderScope(scope),
                 simulation.seams.leaderPartitions(partitions),
                 simulation.seams.router(gateway, this::request),
-                simulation.seams.deadLetters(new SimulatedDeadLetters(timeline, simulation.keyOrder, this::after)),
+                simulation.seams.deadLetters(
+                        new SimulatedDeadLetters(timeline, simulation.keyOrder, this::after, _ -> false)),
                 RecordingBudget.ofHeap(true),
                 node(),
                 "node-" + node(),

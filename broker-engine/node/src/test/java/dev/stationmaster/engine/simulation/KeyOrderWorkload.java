@@ -18,9 +18,6 @@ import java.util.function.Function;
 final class KeyOrderWorkload {
     private static final int WORKERS = 3;
 
-    /// How long a leader waits for a dead letter that was resolved before it could see it.
-    private static final long UNSEEN_DEAD_LETTER_NANOS = 300 * Timeline.SECOND;
-
     private final Timeline timeline;
     private final Cluster cluster;
     private final Map<String, OrderedGroup> groups = new LinkedHashMap<>();
@@ -32,11 +29,8 @@ final class KeyOrderWorkload {
 
         void send(SimulatedStream stream, GroupRequest request);
 
-        /// An up-to-date replica; null while there is none.
+        /// A replica of the stream, once all have caught up.
         PartitionView find(SimulatedStream stream);
-
-        /// Lets time pass at once on all nodes.
-        void suspend(long nanos);
     }
 
     /// A leader at the moment of a delivery.
@@ -64,6 +58,10 @@ final class KeyOrderWorkload {
             OrderedWorker worker = new OrderedWorker(timeline, this, group, number);
             workersByInbox.put(worker.inbox, worker);
         }
+    }
+
+    boolean isEmpty() {
+        return groups.isEmpty();
     }
 
     List<PartitionCommand> createCommands() {
@@ -98,22 +96,6 @@ final class KeyOrderWorkload {
 
     void send(SimulatedStream stream, GroupRequest request) {
         cluster.send(stream, request);
-    }
-
-    /// Skips the time for which a leader may hold the key of a resolved dead letter.
-    void onFaultsEnded() {
-        timeline.after(4 * Timeline.SECOND, () -> {
-            if (groups.values().stream().anyMatch(this::holdsKey)) {
-                timeline.note(0, "a key is still held; five minutes pass");
-                cluster.suspend(UNSEEN_DEAD_LETTER_NANOS);
-            }
-            onFaultsEnded();
-        });
-    }
-
-    private boolean holdsKey(OrderedGroup group) {
-        PartitionView stream = cluster.find(group.stream);
-        return stream != null && !stream.consumer(group.name).heldKeys().isEmpty();
     }
 
     /// The first group that has a backlog or holds a key, as text; null when there is none.

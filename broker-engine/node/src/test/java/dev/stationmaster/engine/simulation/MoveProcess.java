@@ -206,12 +206,12 @@ final class MoveProcess implements MoveHost, PublishRoutes.Origins, Ticker, Wall
 
     @Override
     public long nanos() {
-        return Timeline.SECOND + simulation.suspendedNanos() + timeline.now();
+        return Timeline.SECOND + timeline.now();
     }
 
     @Override
     public Instant now() {
-        return Instant.ofEpochSecond(1_798_761_600L, clockOffset + simulation.suspendedNanos() + timeline.now());
+        return Instant.ofEpochSecond(1_798_761_600L, clockOffset + timeline.now());
     }
 
     /// This node's replica of one group.
@@ -252,7 +252,8 @@ final class MoveProcess implements MoveHost, PublishRoutes.Origins, Ticker, Wall
                     scope,
                     partitions,
                     gateway,
-                    new SimulatedDeadLetters(timeline, simulation.keyOrder, MoveProcess.this::schedule),
+                    new SimulatedDeadLetters(
+                            timeline, simulation.keyOrder, MoveProcess.this::schedule, directory::isMoving),
                     RecordingBudget.ofHeap(true),
                     node,
                     "node-" + node,

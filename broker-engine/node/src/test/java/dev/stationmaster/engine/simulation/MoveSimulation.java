@@ -52,18 +52,21 @@ final class MoveSimulation implements KeyOrderWorkload.Cluster {
     private final int stepsPerFault;
     private boolean faults;
     private int moveSteps;
-    private long suspendedNanos;
 
     private MoveSimulation(long seed, Scenario scenario) {
         this.scenario = scenario;
         boolean isPlain = scenario == Scenario.PLAIN;
         // The meta group numbers them in this order.
-        streams = isPlain ? List.of(SimulatedStream.ORDERS, SimulatedStream.JOBS, SimulatedStream.STATE) : List.of(SimulatedStream.ORDERS, SimulatedStream.JOBS, SimulatedStream.STATE, SimulatedStream.ACKED);
+        streams = isPlain
+                ? List.of(SimulatedStream.ORDERS, SimulatedStream.JOBS, SimulatedStream.STATE)
+                : List.of(SimulatedStream.ORDERS, SimulatedStream.JOBS, SimulatedStream.STATE, SimulatedStream.ACKED);
         timeline = new Timeline(seed);
         network = new SimulatedNetwork(timeline, NODES.size());
         workload = new MoveWorkload(this);
         keyOrder = new KeyOrderWorkload(
-                timeline, this, isPlain ? List.of() : List.of(SimulatedStream.ORDERS, SimulatedStream.STATE, SimulatedStream.ACKED));
+                timeline,
+                this,
+                isPlain ? List.of() : List.of(SimulatedStream.ORDERS, SimulatedStream.STATE, SimulatedStream.ACKED));
         stepsPerFault = timeline.oneOf(List.of(4, 10, 30));
         for (GroupId group : GROUPS) {
             members(group)
@@ -121,7 +124,6 @@ final class MoveSimulation implements KeyOrderWorkload.Cluster {
         network.healPartitions();
         network.setFaultRate(0);
         timeline.note(0, "faults end");
-        keyOrder.onFaultsEnded();
         await(this::firstUnfinished);
         if (timeline.violation() == null) {
             keyOrder.checkNothingIsLost();
@@ -341,20 +343,6 @@ final class MoveSimulation implements KeyOrderWorkload.Cluster {
 
     @Override
     public PartitionView find(SimulatedStream stream) {
-        StreamRef known = process(1) == null ? null : process(1).directory.stream(stream.id());
-        MoveProcess leader = known == null ? null : process(lastElected.get(known.group()));
-        return leader == null
-                ? null
-                : leader.replicas.get(known.group()).streams.named(stream.name());
-    }
-
-    @Override
-    public void suspend(long nanos) {
-        suspendedNanos += nanos;
-        NODES.forEach(node -> ifUp(node, _ -> {}));
-    }
-
-    long suspendedNanos() {
-        return suspendedNanos;
+        return copies(stream).getFirst();
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /// One process's writer of dead letters. The rows are kept by their [OrderedGroup], and outlive the process.
@@ -20,15 +21,23 @@ final class SimulatedDeadLetters implements DeadLetterSink {
     private final Timeline timeline;
     private final KeyOrderWorkload workload;
     private final BiConsumer<Long, Runnable> process;
+    private final LongPredicate isMoving;
     private final Set<Row> unwritten = new HashSet<>();
+
+    /// A process may lead a group before it has read the names of its streams.
+    private final long knowsStreamsAt;
 
     private record Row(String consumer, long sequence) {}
 
     /// @param process runs a task after so many nanoseconds, unless the process has crashed
-    SimulatedDeadLetters(Timeline timeline, KeyOrderWorkload workload, BiConsumer<Long, Runnable> process) {
+    SimulatedDeadLetters(
+            Timeline timeline, KeyOrderWorkload workload, BiConsumer<Long, Runnable> process, LongPredicate isMoving) {
         this.timeline = timeline;
         this.workload = workload;
         this.process = process;
+        this.isMoving = isMoving;
+        this.knowsStreamsAt =
+                workload.hasFaults() && !workload.isEmpty() ? timeline.now() + timeline.millis(0, 3000) : 0;
     }
 
     @Override
@@ -36,7 +45,7 @@ final class SimulatedDeadLetters implements DeadLetterSink {
         OrderedGroup group = workload.group(letter.consumer());
         Row row = new Row(letter.consumer(), letter.message().sequence());
         group.checker.onDeadLetter(row.sequence, letter.message().subject());
-        if (workload.hasFaults() && timeline.oneIn(10)) {
+        if (timeline.now() < knowsStreamsAt) {
             return false;
         }
         unwritten.add(row);
@@ -59,6 +68,9 @@ final class SimulatedDeadLetters implements DeadLetterSink {
     /// The database is read at once, and the result arrives later.
     @Override
     public CompletableFuture<Set<Long>> findUnresolved(PartitionView partition, String consumer, List<Long> sequences) {
+        if (timeline.now() < knowsStreamsAt || isMoving.test(partition.streamId())) {
+            return CompletableFuture.failedFuture(new IOException("dead letters may be in an outbox"));
+        }
         OrderedGroup group = workload.group(consumer);
         Set<Long> unresolved = sequences.stream()
                 .filter(sequence -> unwritten.contains(new Row(consumer, sequence)) || group.hasDeadLetter(sequence))

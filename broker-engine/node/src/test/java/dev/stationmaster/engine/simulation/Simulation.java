@@ -122,7 +122,6 @@ final class Simulation implements KeyOrderWorkload.Cluster {
         injector.heal();
         timeline.note(0, "faults end");
         long faultsEndNanos = lastElected.wallClockNanos();
-        keyOrder.onFaultsEnded();
         await(this::firstUnfinished);
         if (scenario == Scenario.PLAIN) {
             await(() -> timedChecker.firstUnfinished(faultsEndNanos));
@@ -261,12 +260,6 @@ final class Simulation implements KeyOrderWorkload.Cluster {
 
     @Override
     public PartitionView find(SimulatedStream stream) {
-        return lastElected.process() == null ? null : lastElected.process().stream(stream.name());
-    }
-
-    @Override
-    public void suspend(long nanos) {
-        brokers.forEach(broker -> broker.shiftClocks(nanos, nanos));
-        brokers.forEach(broker -> broker.ifUp(_ -> {}));
+        return lastElected.process().stream(stream.name());
     }
 }
