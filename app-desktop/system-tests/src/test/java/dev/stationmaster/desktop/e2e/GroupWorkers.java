@@ -16,8 +16,6 @@ import java.util.stream.IntStream;
 /// Eight workers of one protocol, in the group that has the protocol's name. They take a random time for each message,
 /// retry some, and crash. `key-workers.mjs` has those of the npm clients; the gRPC workers behave alike, in this JVM.
 final class GroupWorkers implements AutoCloseable {
-    static final List<String> PROTOCOLS = List.of("sdk", "nats", "amqp", "grpc");
-
     /// A worker that takes longer than this may still be at work when the next message of its key is delivered.
     static final Duration ACK_WAIT = Duration.ofSeconds(15);
 

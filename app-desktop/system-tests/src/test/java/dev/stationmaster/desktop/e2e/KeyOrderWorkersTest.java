@@ -14,6 +14,7 @@ import io.nats.client.JetStreamManagement;
 import io.nats.client.api.AckPolicy;
 import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.ConsumerInfo;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +32,10 @@ import org.junit.jupiter.api.Test;
 @UsesSharedClusters
 class KeyOrderWorkersTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
+    private static final String STATION = "key-workers";
+    private static final String STREAM = STATION + "$1";
+    private static final String CONTROL_KEYS = "control";
+    private static final String ORDERED_KEYS = "customer";
     private static final int MESSAGES_PER_BURST = 2;
     private static final int LEADER_KILLS = 3;
 
@@ -38,7 +43,6 @@ class KeyOrderWorkersTest {
     private final Map<String, Integer> lastNumbers = new HashMap<>();
     private final Random random = new Random(TestRun.seed());
     private RunningCluster cluster;
-    private String station;
     private int published;
 
     @AfterEach
@@ -48,69 +52,86 @@ class KeyOrderWorkersTest {
 
     @Test
     void keysAreOutOfOrderUntilTheGroupsAreOrderedByKey() throws Exception {
-        start(SharedClusters.singleNode(), "keys-quick", new Behavior(30, 0));
-        publishBursts("unordered", 50);
-        awaitDrained();
-        Map<GroupWorkers, List<String>> before = new HashMap<>();
-        groups.forEach(group -> before.put(group, group.log.violations()));
-        before.forEach(
-                (group, violations) -> assertThat(violations).as(group.protocol).isNotEmpty());
+        // The shared clusters do not serve gRPC.
+        cluster = SharedClusters.singleNode();
+        startWorkers(List.of("sdk", "nats", "amqp"), new Behavior(30, 0));
+        assertOutOfOrderWithoutTheSetting();
 
         orderByCustomer();
-        publishBursts("ordered", 50);
-        awaitDrained();
+        publishBursts(ORDERED_KEYS, 50);
 
-        before.forEach((group, violations) ->
-                assertThat(group.log.violations()).as(group.protocol).isEqualTo(violations));
+        assertAllAreDoneInOrder();
     }
 
     @Test
     @LongRunOnly
     void aThousandKeysStayInOrderWhileWorkersCrashAndLeadersAreKilled() throws Exception {
-        start(SharedClusters.threeNodes(), "keys-faults", new Behavior(200, 0.002));
-        orderByCustomer();
+        Path data = Product.newData("key-order");
+        try (RunningCluster own = RunningCluster.start(data, "--nodes", "3", "--protocols", "amqp,grpc")) {
+            cluster = own;
+            startWorkers(List.of("sdk", "nats", "amqp", "grpc"), new Behavior(200, 0.002));
+            assertOutOfOrderWithoutTheSetting();
 
+            orderByCustomer();
+            publishAndKillLeaders();
+
+            assertAllAreDoneInOrder();
+        }
+        Product.delete(data);
+    }
+
+    private void assertOutOfOrderWithoutTheSetting() throws Exception {
+        publishBursts(CONTROL_KEYS, 50);
+        awaitDrained();
+        groups.forEach(group -> assertThat(group.log.violations(CONTROL_KEYS))
+                .as(group.protocol)
+                .isNotEmpty());
+    }
+
+    private void publishAndKillLeaders() throws Exception {
         for (int kill = 1; kill <= LEADER_KILLS; kill++) {
-            int leader = ClusterView.leader(cluster.clientPort(1), station);
+            int leader = ClusterView.leader(cluster.clientPort(1), STATION);
             int before = published;
-            publishBursts("customer", 1_000);
+            publishBursts(ORDERED_KEYS, 1_000);
             awaitDone(before + 100);
             cluster.killNode(leader);
             System.out.printf("Killed node %d with %s of %d messages done%n", leader, doneCounts(), published);
             awaitDone(before + 1_000);
             cluster.startNode(leader);
         }
-        awaitDrained();
+    }
 
+    private void assertAllAreDoneInOrder() throws Exception {
+        awaitDrained();
         for (GroupWorkers group : groups) {
             System.out.printf(
-                    "%s: %,d messages done in %,d deliveries, %d out of order%n",
+                    "%s: %,d messages done in %,d deliveries, %d out of order, and %d without the setting%n",
                     group.protocol,
                     group.log.doneCount(),
                     group.log.startCount(),
-                    group.log.violations().size());
+                    group.log.violations(ORDERED_KEYS).size(),
+                    group.log.violations(CONTROL_KEYS).size());
         }
-        groups.forEach(
-                group -> assertThat(group.log.violations()).as(group.protocol).isEmpty());
+        groups.forEach(group -> assertThat(group.log.violations(ORDERED_KEYS))
+                .as(group.protocol)
+                .isEmpty());
     }
 
-    private void start(RunningCluster running, String name, Behavior behavior) throws Exception {
-        cluster = running;
-        station = name;
-        Product.Result created = cluster.run("station", "create", station, "--replicas", "" + cluster.nodes());
+    private void startWorkers(List<String> protocols, Behavior behavior) throws Exception {
+        Product.Result created = cluster.run("station", "create", STATION, "--replicas", "" + cluster.nodes());
         assertThat(created.exit()).as(created.err()).isZero();
         try (Connection nats = connect()) {
             nats.jetStreamManagement()
                     .addOrUpdateConsumer(
-                            stream(),
+                            STREAM,
                             ConsumerConfiguration.builder()
                                     .durable("nats")
                                     .ackPolicy(AckPolicy.Explicit)
                                     .ackWait(GroupWorkers.ACK_WAIT)
                                     .build());
         }
-        for (String protocol : GroupWorkers.PROTOCOLS) {
-            groups.add(new GroupWorkers(cluster, protocol, station, behavior));
+        for (String protocol : protocols) {
+            groups.add(new GroupWorkers(cluster, protocol, STATION, behavior));
             groups.getLast().start();
         }
         groups.forEach(group -> await(group.protocol + " joins").atMost(TIMEOUT).until(group::hasJoined));
@@ -119,13 +140,13 @@ class KeyOrderWorkersTest {
     private void orderByCustomer() throws Exception {
         try (Connection nats = connect()) {
             JetStreamManagement management = nats.jetStreamManagement();
-            for (String group : GroupWorkers.PROTOCOLS) {
+            for (String group : groupNames()) {
                 ConsumerConfiguration config =
-                        management.getConsumerInfo(stream(), group).getConsumerConfiguration();
+                        management.getConsumerInfo(STREAM, group).getConsumerConfiguration();
                 Map<String, String> metadata = new HashMap<>(config.getMetadata());
                 metadata.put(DeliveryPolicy.ORDER_BY, "customer");
                 management.addOrUpdateConsumer(
-                        stream(),
+                        STREAM,
                         ConsumerConfiguration.builder(config)
                                 .ackWait(GroupWorkers.ACK_WAIT)
                                 .metadata(metadata)
@@ -143,7 +164,7 @@ class KeyOrderWorkersTest {
             for (String key : keys) {
                 for (int i = 0; i < MESSAGES_PER_BURST; i++) {
                     String payload = WorkerLog.payload(key, lastNumbers.merge(key, 1, Integer::sum));
-                    nats.publish(stream() + ".final", payload.getBytes(UTF_8));
+                    nats.publish(STREAM + ".final", payload.getBytes(UTF_8));
                     published++;
                 }
             }
@@ -153,7 +174,7 @@ class KeyOrderWorkersTest {
                     .ignoreExceptions()
                     .until(
                             () -> management
-                                    .getStreamInfo(stream())
+                                    .getStreamInfo(STREAM)
                                     .getStreamState()
                                     .getMsgCount(),
                             stored -> stored == published);
@@ -174,21 +195,21 @@ class KeyOrderWorkersTest {
         awaitDone(published);
         try (Connection nats = connect()) {
             JetStreamManagement management = nats.jetStreamManagement();
-            for (String group : GroupWorkers.PROTOCOLS) {
+            for (String group : groupNames()) {
                 await(group + " has no lag").atMost(TIMEOUT).ignoreExceptions().until(() -> {
-                    ConsumerInfo info = management.getConsumerInfo(stream(), group);
+                    ConsumerInfo info = management.getConsumerInfo(STREAM, group);
                     return info.getNumPending() + info.getNumAckPending() == 0;
                 });
             }
         }
     }
 
-    private List<Integer> doneCounts() {
-        return groups.stream().map(group -> group.log.doneCount()).toList();
+    private List<String> groupNames() {
+        return groups.stream().map(group -> group.protocol).toList();
     }
 
-    private String stream() {
-        return station + "$1";
+    private List<Integer> doneCounts() {
+        return groups.stream().map(group -> group.log.doneCount()).toList();
     }
 
     private Connection connect() {

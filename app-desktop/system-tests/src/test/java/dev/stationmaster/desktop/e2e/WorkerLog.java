@@ -21,6 +21,11 @@ final class WorkerLog {
             JsonNode json = Product.JSON.readTree(payload);
             return new Item(json.get("customer").asString(), json.get("number").asInt());
         }
+
+        @Override
+        public String toString() {
+            return key + " number " + number;
+        }
     }
 
     static String payload(String key, int number) {
@@ -54,7 +59,7 @@ final class WorkerLog {
         return starts;
     }
 
-    synchronized List<String> violations() {
-        return List.copyOf(violations);
+    synchronized List<String> violations(String keyPrefix) {
+        return violations.stream().filter(text -> text.startsWith(keyPrefix)).toList();
     }
 }
