@@ -67,7 +67,8 @@ class KeyOrderWorkersTest {
     @LongRunOnly
     void aThousandKeysStayInOrderWhileWorkersCrashAndLeadersAreKilled() throws Exception {
         Path data = Product.newData("key-order");
-        try (RunningCluster own = RunningCluster.start(data, "--nodes", "3", "--protocols", "amqp,grpc")) {
+        try (RunningCluster own = RunningCluster.start(data, "--nodes", "3", "--protocols", "amqp,grpc");
+                AutoCloseable _ = this::stopWorkers) {
             cluster = own;
             startWorkers(List.of("sdk", "nats", "amqp", "grpc"), new Behavior(200, 0.002));
             assertOutOfOrderWithoutTheSetting();
