@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,6 +119,30 @@ final class SessionSubscriptions {
         });
     }
 
+    boolean concerns(String station) {
+        return active.cover(station).findAny().isPresent()
+                || sharesOn(station).findAny().isPresent();
+    }
+
+    Stream<MqttSubscription> sharesOn(String station) {
+        return active.sharedFilters().stream()
+                .filter(filter -> filter.concerns(station))
+                .flatMap(filter -> Stream.ofNullable(active.get(filter.text())));
+    }
+
+    /// As [SessionSources#drain], also for a station that the session has not noticed yet.
+    CompletableFuture<Void> drain(long stationId, List<Long> last) {
+        long deadlineNanos = System.nanoTime() + DeletionSteps.DRAIN_TIMEOUT.toNanos();
+        return enqueue(this::follow).thenCompose(_ -> sources.drain(stationId, last, deadlineNanos));
+    }
+
+    CompletableFuture<Void> onStationDeleted(long stationId) {
+        return enqueue(() -> {
+            dispatcher.onStationDeleted(stationId);
+            return follow();
+        });
+    }
+
     private CompletableFuture<Void> enqueue(Supplier<CompletableFuture<Void>> change) {
         CompletableFuture<Void> done = lastChange.thenComposeAsync(
                 _ -> scope.connection().isClosed() ? CompletableFuture.completedFuture(null) : change.get(),
@@ -196,8 +221,12 @@ final class SessionSubscriptions {
         return () -> respond(PacketWriter.SUBACK, request.packetId(), codes, problem);
     }
 
-    /// A node of an earlier release would resume such a filter as a member of each station's group of that name.
     private void requireReadableByAllNodes(TopicFilter filter) {
+        String problem = TopicNames.upgradeProblem(scope.services().stations(), filter.pattern());
+        if (!problem.isEmpty()) {
+            throw new MqttException(ReasonCode.TOPIC_FILTER_INVALID, problem);
+        }
+        // A node of an earlier release would resume such a filter as a member of each station's group of that name.
         if (stored != null
                 && filter.isShared()
                 && filter.beginsWithWildcard()
