@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The copy of a message that the default station may remove before an offline session returns, or of one whose
 /// station is deleted. Its record is
@@ -72,7 +73,10 @@ record SavedMessage(long stationId, StationMessage message, String share) {
     /// A copy from the default station counts once the session's record says so. The session may have returned before
     /// that.
     boolean isCommitted(SessionRecord session) {
-        SessionRecord.Saved saved = session.saved();
+        return isCommitted(session.saved());
+    }
+
+    boolean isCommitted(SessionRecord.@Nullable Saved saved) {
         return saved != null
                 && (saved.stationId() != stationId
                         || message.sequence() <= saved.through(stationId, message.partition()));
