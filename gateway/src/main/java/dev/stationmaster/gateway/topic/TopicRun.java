@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Distinct topics in [TopicOrder], without an object for each. Immutable.
 ///
 /// A block holds up to 128 topics, each as `shared:u16 | length:u16 | UTF-8 bytes`, where `shared` bytes are those of
-/// the
-/// topic before it.
+/// the topic before it.
 final class TopicRun {
     /// No character takes more than three bytes.
     static final int TOPIC_CHARS_MAX = 4_096;

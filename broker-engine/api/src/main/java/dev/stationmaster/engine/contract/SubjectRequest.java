@@ -5,8 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 
 /// Asks the leader of a stream about its subjects; the response is a [SubjectReply]. Sent on [#SUBJECTS] followed by
-/// the
-/// stream's name. The leader keeps no state, and limits each response to one short turn of its loop.
+/// the stream's name. The leader keeps no state, and limits each response to one short turn of its loop.
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonSubTypes({
     @JsonSubTypes.Type(value = SubjectRequest.Scan.class, name = "scan"),
