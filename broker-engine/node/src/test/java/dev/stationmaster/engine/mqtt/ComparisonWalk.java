@@ -46,6 +46,8 @@ final class ComparisonWalk {
     /// The topic and payload of messages that their publisher sent more than once.
     private final Set<List<String>> publishedAgain = new HashSet<>();
 
+    private final Set<List<String>> publishedIntoStation = new HashSet<>();
+
     private record Backlog(ComparedDevice device, String station) {}
 
     /// What a run reports, so that it cannot pass by avoiding it.
@@ -183,6 +185,9 @@ final class ComparisonWalk {
         } else if (message.retain()) {
             retainedInStation.remove(message.topic());
         }
+        if (isInStation) {
+            publishedIntoStation.add(List.of(message.topic(), message.text()));
+        }
         publisher.publish(message);
     }
 
@@ -251,6 +256,10 @@ final class ComparisonWalk {
         return cluster.hasFaults()
                 && (message.qos() == 1
                         || (!message.retain() && publishedAgain.contains(List.of(message.topic(), message.text()))));
+    }
+
+    boolean isInStation(Message message) {
+        return !message.retain() && publishedIntoStation.contains(List.of(message.topic(), message.text()));
     }
 
     void onPublishedAgain(Message message) {
