@@ -164,8 +164,9 @@ final class ComparisonCluster implements AutoCloseable {
         }
     }
 
+    /// A node reports its peers under their default names, which count from 0.
     private static int nodeNumber(String name) {
-        return Integer.parseInt(name.replaceAll("\\D", ""));
+        return Integer.parseInt(name.replaceAll("\\D", "")) + (name.startsWith("memphis-") ? 1 : 0);
     }
 
     @Override
