@@ -729,6 +729,11 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return backlog.passedOver();
     }
 
+    /// A copy of those that [#passedOver] counts.
+    public SequenceSet passedOverSequences() {
+        return backlog.passedOverSequences();
+    }
+
     /// The highest stream sequence with everything at or below it settled.
     public long ackFloorStream() {
         return Math.min(state.ackFloorStream(), backlog.oldestPassedOver() - 1);

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.delivery;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /// The stored messages that a queue's leader has yet to look at, in order: first those that were pending when it took
 /// over, then those above the delivered mark. Confined to the group loop.
@@ -85,6 +86,10 @@ final class QueueArrivals {
     /// At least [#count], without looking at the stream.
     long estimate() {
         return pending.count() + Math.max(0, partition.lastSequence() - seenThrough);
+    }
+
+    void forEachPending(LongConsumer action) {
+        pending.forEach(action);
     }
 
     /// How many of those that were pending at the takeover are left.

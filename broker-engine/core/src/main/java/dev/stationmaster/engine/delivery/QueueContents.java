@@ -111,7 +111,9 @@ final class QueueContents implements WaitingMessages {
     @Override
     public long nextFrom(long sequence) {
         long admitted = backlog.next(sequence);
-        return admitted != 0 ? admitted : arrivals.next();
+        // A requeued message can be admitted before older ones.
+        long arrived = arrivals.next();
+        return admitted == 0 || (arrived != 0 && arrived < admitted) ? arrived : admitted;
     }
 
     @Override
@@ -361,6 +363,16 @@ final class QueueContents implements WaitingMessages {
     /// The waiting messages at or below the delivered mark.
     long countThrough(long deliveredMark) {
         return backlog.countThrough(deliveredMark) + arrivals.pendingCount();
+    }
+
+    /// A copy of those that [#countThrough] counts.
+    SequenceSet waitingThrough(long deliveredMark) {
+        SequenceSet waiting = new SequenceSet();
+        arrivals.forEachPending(waiting::add);
+        for (long at = backlog.next(1); at != 0 && at <= deliveredMark; at = backlog.next(at + 1)) {
+            waiting.add(at);
+        }
+        return waiting;
     }
 
     /// The lowest waiting sequence; [Long#MAX_VALUE] for none.

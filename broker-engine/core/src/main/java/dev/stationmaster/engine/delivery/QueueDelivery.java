@@ -378,6 +378,13 @@ public final class QueueDelivery extends PullDelivery {
     }
 
     @Override
+    public SequenceSet passedOverSequences() {
+        SequenceSet waiting = contents.waitingThrough(state.deliveredStream());
+        state.forEachPending((sequence, _, _, _) -> waiting.remove(sequence));
+        return waiting;
+    }
+
+    @Override
     public long ackFloorStream() {
         return Math.min(super.ackFloorStream(), Math.min(contents.oldest(), evictions.oldest()) - 1);
     }

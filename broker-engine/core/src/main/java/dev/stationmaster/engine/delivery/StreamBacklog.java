@@ -135,6 +135,13 @@ final class StreamBacklog implements WaitingMessages {
         return passedOver.count();
     }
 
+    SequenceSet passedOverSequences() {
+        followRemovals();
+        SequenceSet copy = new SequenceSet();
+        passedOver.forEach(copy::add);
+        return copy;
+    }
+
     /// The lowest message that was passed over; [Long#MAX_VALUE] for none.
     long oldestPassedOver() {
         return passedOver() == 0 ? Long.MAX_VALUE : passedOver.first();

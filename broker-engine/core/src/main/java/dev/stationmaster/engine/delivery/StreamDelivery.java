@@ -238,15 +238,15 @@ public final class StreamDelivery {
             Opening opening = opening(view.config(), view.createdNanos(), state, recorder, StartPosition.of(view));
             return add(new QueueDelivery(this, opening, policy.get(), view));
         }
-        if (view.config().deliveryPolicy().orderBy().isPresent()) {
-            return openOrderedByKey(view, recorder);
+        if (view.config().passedOverThrough() > view.ackFloorStreamSequence()) {
+            return openWithPassedOver(view, recorder);
         }
         DeliveryState state = new DeliveryState(
                 view, recorder.draft(), context().ticker(), context().groupTimeNanos());
         return open(view.config(), view.createdNanos(), state, recorder, StartPosition.of(view));
     }
 
-    private ConsumerDelivery openOrderedByKey(ConsumerView view, ProgressRecorder recorder) {
+    private ConsumerDelivery openWithPassedOver(ConsumerView view, ProgressRecorder recorder) {
         DeliveryState state = DeliveryState.ofRedeliveries(
                 view,
                 view.settledAhead(),
@@ -254,9 +254,15 @@ public final class StreamDelivery {
                 context().ticker(),
                 context().groupTimeNanos());
         Opening opening = opening(view.config(), view.createdNanos(), state, recorder, StartPosition.of(view));
+        long passedOverThrough = view.config().passedOverThrough();
         view.forEachPending((sequence, _) -> {
-            if (state.entry(sequence) == null) {
+            if (state.entry(sequence) != null) {
+                return;
+            }
+            if (sequence <= passedOverThrough) {
                 opening.passedOver().add(sequence);
+            } else {
+                state.adopt(sequence, context().ticker());
             }
         });
         return open(opening);

@@ -16,6 +16,7 @@ import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.RepairWait;
 import dev.stationmaster.engine.replication.Outcome;
+import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -214,9 +215,20 @@ final class ConsumerAdmin {
             case END -> ConsumerPosition.after(last);
             case SEQUENCE -> ConsumerPosition.after(Math.clamp(request.at(), first, last + 1) - 1);
             case TIME -> ConsumerPosition.after(partition.sequenceAt(TimeUnit.MILLISECONDS.toNanos(request.at())) - 1);
-            case BACK -> ConsumerPosition.after(back(consumer, request.at()));
+            case BACK -> keepingBlocked(consumer, ConsumerPosition.after(back(consumer, request.at())));
             case PLACE -> ConsumerPosition.of(request.place() == null ? new byte[0] : request.place());
         };
+    }
+
+    /// Going back must not skip the messages that wait behind their key.
+    private static ConsumerPosition keepingBlocked(ConsumerDelivery consumer, ConsumerPosition to) {
+        if (consumer.policy().orderBy().isEmpty()) {
+            return to;
+        }
+        SequenceSet unsettled = consumer.passedOverSequences();
+        consumer.state().forEachPending((sequence, _, _, _) -> unsettled.add(sequence));
+        unsettled.removeRange(to.delivered() + 1, Long.MAX_VALUE);
+        return new ConsumerPosition(to.delivered(), unsettled, to.settledSince());
     }
 
     /// The sequence that so many wanted messages lie behind, up to the newest that was delivered.
@@ -253,15 +265,19 @@ final class ConsumerAdmin {
             boolean comes = sequence > to.delivered() || to.unsettled().contains(sequence);
             unsettled[0] += comes ? 0 : 1;
         });
+        SequenceSet waiting = to.delivered() >= delivered ? new SequenceSet() : consumer.passedOverSequences();
+        long[] waitingSkipped = {to.delivered() >= delivered ? consumer.passedOver() : 0};
+        waiting.forEach(sequence ->
+                waitingSkipped[0] += sequence > to.delivered() || to.unsettled().contains(sequence) ? 0 : 1);
+        long waitingKept = waiting.isEmpty() ? 0 : waiting.count() - waitingSkipped[0];
         return new ConsumerReset.Reply(
                 ConsumerResult.DONE,
                 delivered + 1,
                 to.delivered() + 1,
                 count(partition, to.delivered(), delivered, filters)
-                        + to.unsettled().countRange(0, Math.min(delivered, to.delivered())),
-                count(partition, delivered, to.delivered(), filters)
-                        + unsettled[0]
-                        + (to.delivered() >= delivered ? consumer.passedOver() : 0),
+                        + to.unsettled().countRange(0, Math.min(delivered, to.delivered()))
+                        - waitingKept,
+                count(partition, delivered, to.delivered(), filters) + unsettled[0] + waitingSkipped[0],
                 new byte[0]);
     }
 

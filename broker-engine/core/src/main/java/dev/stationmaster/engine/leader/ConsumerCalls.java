@@ -24,6 +24,7 @@ import dev.stationmaster.engine.jsapi.DeliveryPolicyRules;
 import dev.stationmaster.engine.jsapi.PedanticRules;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.Message;
@@ -37,6 +38,7 @@ import dev.stationmaster.engine.stream.StreamSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -228,6 +230,11 @@ final class ConsumerCalls {
         draft.named |= before.named();
         // Only CONSUMER.PAUSE changes the pause of an existing consumer.
         draft.pauseUntil(before.pausedUntilNanos());
+        if (existing.policy().orderBy().isPresent() && !draft.metadata.containsKey(DeliveryPolicy.ORDER_BY)) {
+            draft.metadata = new HashMap<>(draft.metadata);
+            draft.metadata.put(
+                    ConsumerConfig.PASSED_OVER, Long.toString(existing.state().deliveredStream()));
+        }
         draft.keepHidden(before);
         ConsumerDraft same = new ConsumerDraft(before);
         same.named = draft.named;

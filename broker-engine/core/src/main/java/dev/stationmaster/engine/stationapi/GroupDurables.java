@@ -9,6 +9,7 @@ import dev.stationmaster.engine.jsapi.ConsumerConfigJson;
 import dev.stationmaster.engine.jsapi.ConsumerDraft;
 import dev.stationmaster.engine.jsapi.Inquiries;
 import dev.stationmaster.engine.jsapi.RequestBody;
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.meta.StationRef;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.replication.Outcome;
@@ -168,7 +169,8 @@ final class GroupDurables {
                 .put("stream_name", partition.name())
                 .put("action", action);
         ObjectNode json = ConsumerConfigJson.write(config);
-        json.withObject("/metadata").put(ConsumerConfig.MARK, mark);
+        // Omitted settings keep their values, so this cannot undo a change that came in between.
+        json.withObject("/metadata").put(ConsumerConfig.MARK, mark).remove(DeliveryPolicy.METADATA_KEYS);
         body.set("config", json);
         return call(partition, "CONSUMER.DURABLE.CREATE." + partition.name() + "." + config.name(), body.toString());
     }

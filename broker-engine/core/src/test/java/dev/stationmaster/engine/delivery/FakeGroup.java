@@ -72,6 +72,7 @@ public final class FakeGroup implements GroupScope, Partitions {
 
     private final ArrayDeque<Proposal> proposals = new ArrayDeque<>();
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> interruptions = new ArrayDeque<>();
     private final List<Runnable> retries = new ArrayList<>();
     private final PriorityQueue<Task> timers =
             new PriorityQueue<>(Comparator.<Task>comparingLong(t -> t.at).thenComparingLong(t -> t.order));
@@ -118,11 +119,19 @@ public final class FakeGroup implements GroupScope, Partitions {
         while (!proposals.isEmpty() || !tasks.isEmpty()) {
             if (!tasks.isEmpty()) {
                 tasks.removeFirst().run();
+                if (!interruptions.isEmpty()) {
+                    interruptions.removeFirst().run();
+                }
                 continue;
             }
             Proposal proposal = proposals.removeFirst();
             proposal.handler().onOutcome(apply(proposal.command()));
         }
+    }
+
+    /// Runs the action between the loop's next task and the one after it.
+    void afterNextTask(Runnable action) {
+        interruptions.add(action);
     }
 
     /// Refuses the oldest proposal instead of applying it.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.stationmaster.engine.contract.ConsumerDetails;
+import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.contract.KeyOrderStatus;
 import dev.stationmaster.engine.contract.KeyOrderStatus.BlockedKey;
 import dev.stationmaster.engine.contract.KeyOrderStatus.State;
@@ -302,6 +303,65 @@ class OrderByKeyTest {
         group("", setting(DeliveryPolicy.ORDER_BY, "off"));
         assertThat(received()).containsExactly(3L, 4L);
         assertThat(AckSubject.parse(held.get(3L).reply()).deliveries()).isEqualTo(1);
+    }
+
+    @Test
+    void aFailoverAfterSwitchingItOffDoesNotCountTheWaitingMessagesAsDelivered() {
+        group("\"max_deliver\":1,", BY_HEADER);
+        store("a", "a", "a", "b");
+        pull(2);
+        assertThat(received()).containsExactly(1L, 4L);
+        reply(1, "");
+        reply(4, "");
+        group("\"max_deliver\":1,", setting(DeliveryPolicy.ORDER_BY, "off"));
+        world.group.advance(300);
+
+        failOver();
+        world.group.advance(ACK_WAIT_MILLIS + 10);
+        pull(100);
+
+        assertThat(received()).containsExactly(2L, 3L);
+        assertThat(world.deadLetters).isEmpty();
+    }
+
+    @Test
+    void aResetCountsTheBlockedMessagesThatItSkipsAndGoingBackSkipsNone() {
+        group("", BY_HEADER);
+        store("a", "a", "a", "a", "b");
+        pull(100);
+        assertThat(received()).containsExactly(1L, 5L);
+
+        JsonNode toSequence = previewReset("SEQUENCE", 4);
+        assertThat(toSequence.get("skipped").asLong()).isEqualTo(3);
+        assertThat(toSequence.get("again").asLong()).isEqualTo(1);
+        assertThat(previewReset("BACK", 1).get("skipped").asLong()).isZero();
+    }
+
+    private JsonNode previewReset(String to, long at) {
+        return world.call(
+                ConsumerReset.SUBJECTS + STREAM,
+                "{\"consumer\":\"g\",\"to\":\"" + to + "\",\"at\":" + at + ",\"dryRun\":true}");
+    }
+
+    @Test
+    void aRequeueDuringAQueuesTakeoverHidesNoOlderMessage() {
+        queue("");
+        subscribe();
+        for (int i = 0; i < 3000; i++) {
+            store("a");
+        }
+        store("b", "c");
+        assertThat(received()).containsExactly(1L, 3001L, 3002L);
+        world.group.advance(300);
+        world.group.abdicate();
+        world.router.sent.clear();
+        world.group.afterNextTask(() -> world.ackWithoutApplying(held.get(3002L), "", "-NAK"));
+        world.takeOver();
+
+        subscribe();
+        world.group.advance(2000);
+
+        assertThat(received()).containsExactly(1L, 3001L, 3002L);
     }
 
     @Test

@@ -61,7 +61,10 @@ public record ConsumerConfig(
     /// Another such key: until when nothing is delivered, in nanoseconds since 1970.
     public static final String PAUSED = "_sm.paused";
 
-    public static final Set<String> HIDDEN = Set.of(MARK, PAUSED);
+    /// Another such key: the delivered mark when order by key was turned off.
+    public static final String PASSED_OVER = "_sm.passed-over";
+
+    public static final Set<String> HIDDEN = Set.of(MARK, PAUSED, PASSED_OVER);
 
     /// Key of the metadata of a consumer group that outlives its last member; the value names the protocol.
     public static final String KEPT = "stationmaster.kept";
@@ -135,6 +138,15 @@ public record ConsumerConfig(
     /// [DeliveryPolicy#NONE] unless the consumer is replicated and acknowledges each message.
     public DeliveryPolicy deliveryPolicy() {
         return ephemeral || ackPolicy != AckPolicy.EXPLICIT ? DeliveryPolicy.NONE : DeliveryPolicy.of(metadata);
+    }
+
+    /// A pending message up to this sequence may never have been delivered.
+    public long passedOverThrough() {
+        if (deliveryPolicy().orderBy().isPresent()) {
+            return Long.MAX_VALUE;
+        }
+        String mark = metadata.getOrDefault(PASSED_OVER, "");
+        return mark.matches("\\d{1,18}") ? Long.parseLong(mark) : 0;
     }
 
     public boolean isPush() {
