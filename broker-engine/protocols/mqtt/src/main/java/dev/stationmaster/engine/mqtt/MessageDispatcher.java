@@ -298,8 +298,8 @@ final class MessageDispatcher {
         return outgoing.trySend(message, new PacketWriter.Options(qos, retain, identifiers), receipt, position);
     }
 
-    /// An offline session collects QoS 0 only from a station that existed when it subscribed, and nothing that it may
-    /// have sent. The time alone does not decide, because it is from the leader's clock.
+    /// An offline session collects QoS 0 only from a station that existed when it subscribed. The time alone does not
+    /// decide, because it is from the leader's clock.
     private boolean isMissed(MqttSubscription subscription, long stationId, StationMessage stored) {
         if (saved.isFromEarlierConnection(stationId)) {
             return true;
@@ -309,14 +309,14 @@ final class MessageDispatcher {
                 && stored.partition() > 0
                 && stored.timeNanos() < connectedNanos
                 && stored.sequence() <= ends.get(stored.partition() - 1)
-                && (stored.station().equals(TopicAddress.DEFAULT_STATION)
-                        || subscription.isOlderThan(stationId)
-                        || saved.maybeSentEarlier(stationId, stored));
+                && (stored.station().equals(TopicAddress.DEFAULT_STATION) || subscription.isOlderThan(stationId));
     }
 
     /// A group delivers a message again if its acknowledgement was lost in a failover, but QoS 0 is sent at most once.
     private boolean mayHaveBeenSent(long stationId, StationMessage stored, Receipt receipt) {
-        return saved.wasHandedOver(stationId, stored) || (receipt.isRepeated() && stored.timeNanos() < connectedNanos);
+        return saved.wasHandedOver(stationId, stored)
+                || (stored.timeNanos() < connectedNanos
+                        && (receipt.isRepeated() || saved.maybeSentEarlier(stationId, stored)));
     }
 
     private void dispatchShared(TopicFilter filter, StationMessage stored, Delivery delivery) {

@@ -75,7 +75,9 @@ final class SavedBacklog {
     }
 
     boolean maybeSentEarlier(long stationId, StationMessage message) {
-        return session != null && session.sentEarlier().includes(stationId, message);
+        return session != null
+                && message.partition() > 0
+                && session.sentEarlier().includes(stationId, message);
     }
 
     /// Reads again, because the copies from a station count once it is deleted.
