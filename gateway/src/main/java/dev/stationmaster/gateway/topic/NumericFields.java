@@ -1,8 +1,8 @@
 package dev.stationmaster.gateway.topic;
 
 import dev.stationmaster.engine.contract.filter.FieldPath;
-import dev.stationmaster.engine.contract.filter.FieldReader;
 import dev.stationmaster.engine.contract.filter.FilterSyntaxException;
+import dev.stationmaster.engine.contract.filter.PayloadField;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +65,7 @@ final class NumericFields {
             return NumericFields::whole;
         }
         try {
-            FieldReader field = new FieldReader(FieldPath.parse(path));
+            PayloadField field = new PayloadField(FieldPath.parse(path));
             return payload -> field.read(payload).flatMap(NumericFields::parse);
         } catch (FilterSyntaxException e) {
             throw Refusal.invalid("Invalid field '" + path + "' at character " + (e.from() + 1) + ": " + e.reason());

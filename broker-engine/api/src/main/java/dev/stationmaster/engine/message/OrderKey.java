@@ -2,8 +2,8 @@ package dev.stationmaster.engine.message;
 
 import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.engine.contract.filter.FieldPath;
-import dev.stationmaster.engine.contract.filter.FieldReader;
 import dev.stationmaster.engine.contract.filter.FilterSyntaxException;
+import dev.stationmaster.engine.contract.filter.PayloadField;
 import dev.stationmaster.engine.input.InvalidInputException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -34,9 +34,9 @@ public final class OrderKey {
 
     private final Source source;
     private final String name;
-    private final @Nullable FieldReader field;
+    private final @Nullable PayloadField field;
 
-    private OrderKey(Source source, String name, @Nullable FieldReader field) {
+    private OrderKey(Source source, String name, @Nullable PayloadField field) {
         this.source = source;
         this.name = name;
         this.field = field;
@@ -64,7 +64,7 @@ public final class OrderKey {
         }
         try {
             FieldPath path = FieldPath.parse(stripped);
-            return new OrderKey(Source.FIELD, path.toString(), new FieldReader(path));
+            return new OrderKey(Source.FIELD, path.toString(), new PayloadField(path));
         } catch (FilterSyntaxException e) {
             throw new InvalidInputException(
                     "Order key '" + text + "' is not key, subject, headers.NAME or a JSON field: " + e.getMessage(), e);

@@ -4,10 +4,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Reads one field of JSON payloads, without building a tree. Immutable.
-public final class FieldReader {
+public final class PayloadField {
     private final BodyFields fields;
 
-    public FieldReader(FieldPath path) {
+    public PayloadField(FieldPath path) {
         this.fields = new BodyFields(Stream.of(new Field(Field.Kind.BODY, path.steps())));
     }
 
