@@ -535,6 +535,9 @@ public final class FakeBrokers implements Brokers {
             if (name.equals("NAMES")) {
                 return Map.of("total", 0, "streams", List.of());
             }
+            if (name.startsWith("$SM_") && name.equals(silentStream)) {
+                throw new BrokerException(Kind.TIMEOUT, "nats: timeout");
+            }
             if (name.startsWith("KV_")
                     || name.startsWith("OBJ_")
                     || (name.startsWith("$SM_") && !streams.containsKey(name))) {

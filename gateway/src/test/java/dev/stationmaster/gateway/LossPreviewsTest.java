@@ -51,6 +51,14 @@ class LossPreviewsTest {
     }
 
     @Test
+    void retainedMessagesAreUnknownIfTheirTableDoesNotRespond() {
+        gateway.brokers.silentStream = "$SM_mqtt_retained";
+        MessageLoss loss = read("GET", "stations/orders/loss?action=delete", "", MessageLoss.class);
+        assertThat(loss.deleted()).isEqualTo(20);
+        assertThat(loss.isRetainedUnknown()).isTrue();
+    }
+
+    @Test
     void onlyTheMostAffectedGroupsAreListed() {
         for (int i = 0; i < MessageLoss.GROUPS_MAX; i++) {
             group("a" + i, 9);

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param retained at most this many retained MQTT messages are deleted
 /// @param mqttBacklogKept up to this many of the messages in `groups` are kept for each MQTT session and shared
 ///     subscription; 0 if none are
+/// @param isRetainedUnknown true if the retained messages could not be counted; `retained` is then 0
 public record MessageLoss(
         String station,
         long deleted,
@@ -24,7 +25,8 @@ public record MessageLoss(
         List<Group> groups,
         int moreGroups,
         long retained,
-        int mqttBacklogKept) {
+        int mqttBacklogKept,
+        boolean isRetainedUnknown) {
     public static final int GROUPS_MAX = 20;
 
     public record Group(String group, long unacknowledged) {}
@@ -42,12 +44,22 @@ public record MessageLoss(
             @Nullable Long deadLetters,
             List<Group> groups,
             int moreGroups) {
-        this(station, deleted, isExact, schedules, deadLetters, groups, moreGroups, 0, 0);
+        this(station, deleted, isExact, schedules, deadLetters, groups, moreGroups, 0, 0, false);
     }
 
-    public MessageLoss withMqtt(long retainedMessages, int backlogKept) {
+    /// @param retainedMessages null if they could not be counted
+    public MessageLoss withMqtt(@Nullable Long retainedMessages, int backlogKept) {
         return new MessageLoss(
-                station, deleted, isExact, schedules, deadLetters, groups, moreGroups, retainedMessages, backlogKept);
+                station,
+                deleted,
+                isExact,
+                schedules,
+                deadLetters,
+                groups,
+                moreGroups,
+                retainedMessages == null ? 0 : retainedMessages,
+                backlogKept,
+                retainedMessages == null);
     }
 
     /// Whether the action is known to cost nothing.
@@ -55,6 +67,7 @@ public record MessageLoss(
         return deleted == 0
                 && schedules == 0
                 && retained == 0
+                && !isRetainedUnknown
                 && deadLetters != null
                 && deadLetters == 0
                 && groups.isEmpty()
@@ -72,6 +85,7 @@ public record MessageLoss(
                 List.of(),
                 groups.size() + moreGroups,
                 retained,
-                mqttBacklogKept);
+                mqttBacklogKept,
+                isRetainedUnknown);
     }
 }

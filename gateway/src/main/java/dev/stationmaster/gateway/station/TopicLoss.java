@@ -3,10 +3,12 @@ package dev.stationmaster.gateway.station;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.message.TopicKeys;
 import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import java.time.Duration;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /// What the deletion of a station means for the MQTT topics that flow into it.
@@ -25,21 +27,35 @@ record TopicLoss(BrokerLink link, StationsReply.Station station) {
         if (station.name().equals(DEFAULT_STATION) || StationsReply.isStream(station.name())) {
             return loss;
         }
-        long retained = TopicKeys.patterns(RETAINED_SUBJECTS, station.name() + "/#").stream()
-                .mapToLong(this::countRetained)
-                .sum();
-        return loss.withMqtt(retained, hasBacklog && copiesBacklogs() ? SESSION_COPIES_MAX : 0);
+        return loss.withMqtt(countRetained(), hasBacklog && copiesBacklogs() ? SESSION_COPIES_MAX : 0);
+    }
+
+    /// Null if their table does not respond, which does not prevent the deletion.
+    private @Nullable Long countRetained() {
+        long count = 0;
+        for (String pattern : TopicKeys.patterns(RETAINED_SUBJECTS, station.name() + "/#")) {
+            Long matching = countRetained(pattern);
+            if (matching == null) {
+                return null;
+            }
+            count += matching;
+        }
+        return count;
     }
 
     /// Includes the topics that were just cleared, and those whose message is older than the station.
-    private long countRetained(String pattern) {
+    private @Nullable Long countRetained(String pattern) {
         // The offset leaves out the list of subjects.
         byte[] request = Json.bytes(Map.of("subjects_filter", pattern, "offset", Integer.MAX_VALUE));
-        JsonNode info =
-                Json.mapper().readTree(link.request("$JS.API.STREAM.INFO." + RETAINED_STREAM, request, TIMEOUT));
+        JsonNode info;
+        try {
+            info = Json.mapper().readTree(link.request("$JS.API.STREAM.INFO." + RETAINED_STREAM, request, TIMEOUT));
+        } catch (BrokerException _) {
+            return null;
+        }
         JsonNode error = info.path("error");
         if (error.isObject() && error.path("code").asInt(0) != 404) {
-            throw StationAdmin.refused(station.name(), error);
+            return null;
         }
         return info.path("total").asLong(0);
     }

@@ -37,6 +37,9 @@ public final class LossText {
         addIfAny(lines, loss.groups().isEmpty() ? "loss.groups.unnamed" : "loss.groups.more", loss.moreGroups());
         addIfAny(lines, "loss.mqtt-kept", loss.mqttBacklogKept());
         addIfAny(lines, "loss.retained", loss.retained());
+        if (loss.isRetainedUnknown()) {
+            lines.add(t("loss.retained.unknown"));
+        }
         addIfAny(lines, "loss.schedules", loss.schedules());
         Long deadLetters = loss.deadLetters();
         if (deadLetters == null) {

@@ -60,8 +60,17 @@ public final class PartitionLog {
 
     /// The sequence up to which the group has settled everything.
     public long ackFloor(String group) {
+        return sequenceOf(group, "ack_floor");
+    }
+
+    /// The highest sequence that the group has delivered.
+    public long lastDelivered(String group) {
+        return sequenceOf(group, "delivered");
+    }
+
+    private long sequenceOf(String group, String position) {
         RequestBody info = call("CONSUMER.INFO." + partition.name() + "." + PartitionNames.internal(group), "");
-        return part(info, "ack_floor").number("stream_seq", 0);
+        return part(info, position).number("stream_seq", 0);
     }
 
     public Page read(long afterSequence, Collection<KeyFilter> filters) {

@@ -172,6 +172,17 @@ public final class StationClient {
         return new TopicAddress(first, slash < 0 ? Optional.empty() : Optional.of(topic.substring(slash + 1)));
     }
 
+    /// Null unless the station is being deleted. A publish to one of its topics must then wait for the result, which
+    /// completes on any thread, and call [#locate] again.
+    public @Nullable CompletableFuture<Void> holdOn(String station) {
+        return services.holdOn(station);
+    }
+
+    /// As [StationServices#upgradeProblem].
+    public String upgradeProblem(String topic) {
+        return services.upgradeProblem(topic);
+    }
+
     /// Checks the right, the size and the schema, and stores the message. Results are reported in the order of the
     /// calls, also after [#close], and each within about 5 s. Creates no station.
     ///

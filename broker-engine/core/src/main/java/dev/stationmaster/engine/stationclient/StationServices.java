@@ -33,6 +33,7 @@ public final class StationServices implements AutoCloseable {
     public static final int FEATURE_LEVEL = 5;
 
     private static final int QUEUES_WITHOUT_TOPICS_LEVEL = 6;
+    private static final int DOLLAR_TOPICS_LEVEL = 6;
     private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
     private static final Duration LOST_NODE_GRACE = Duration.ofSeconds(5);
     private static final long STATIONS_POLL_MILLIS = 100;
@@ -53,6 +54,8 @@ public final class StationServices implements AutoCloseable {
 
     /// Set before the first client is opened.
     private volatile @Nullable TopicRouting topicRouting;
+
+    private volatile Function<String, @Nullable CompletableFuture<Void>> topicHolds = _ -> null;
 
     // Confined to the thread.
     private final Map<Long, PartitionTail> tails = new HashMap<>();
@@ -77,6 +80,24 @@ public final class StationServices implements AutoCloseable {
     /// @param protocol whose clients do their own routing
     public void routeTopics(String protocol, String table, Supplier<CompletableFuture<TopicRouter>> loader) {
         topicRouting = new TopicRouting(protocol, table(table), loader);
+    }
+
+    /// Sets the source of [StationClient#holdOn]. Call it once.
+    public void holdTopics(Function<String, @Nullable CompletableFuture<Void>> holds) {
+        topicHolds = holds;
+    }
+
+    @Nullable
+    CompletableFuture<Void> holdOn(String station) {
+        return topicHolds.apply(station);
+    }
+
+    /// Why a topic or filter cannot be served yet; `""` if it can. Nodes of an earlier release discard the
+    /// messages of topics that begin with a dollar sign. System topics are exempt: a bridge needs one to connect.
+    public String upgradeProblem(String topic) {
+        return topic.startsWith("$") && !topic.equals("$SYS") && !topic.startsWith("$SYS/")
+                ? unavailableReason("a topic that begins with $", DOLLAR_TOPICS_LEVEL)
+                : "";
     }
 
     /// Null if a publish with this protocol has no copies.

@@ -6,18 +6,23 @@ import static dev.stationmaster.engine.mqtt.MqttTestClient.numbers;
 import static dev.stationmaster.engine.mqtt.MqttTestClient.v3;
 import static dev.stationmaster.engine.mqtt.MqttTestClient.v5;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.group.FeatureLevel;
+import dev.stationmaster.engine.grpc.GrpcStationClient;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.stationclient.FeatureLevels;
 import dev.stationmaster.engine.stationclient.PartitionLog;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.testing.IntegrationTest;
+import io.nats.client.JetStreamManagement;
+import io.nats.client.api.ConsumerConfiguration;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageType;
@@ -26,6 +31,7 @@ import io.netty.handler.codec.mqtt.MqttQoS;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -272,6 +278,40 @@ class MqttLimitsTest extends MqttClusterSupport {
                 .isEqualTo(ReasonCode.TOPIC_NAME_INVALID.value());
         assertThat(client.publish(message("$SYS/broker/connection/edge/state", "1", 1)))
                 .isZero();
+        try (GrpcStationClient grpc = new GrpcStationClient(
+                cluster.config(1).protocols().grpc(), ProtocolCluster.ROOT, ProtocolCluster.PASSWORD)) {
+            assertThatThrownBy(() -> grpc.publishToTopic("$app/state"))
+                    .hasMessageContaining("a topic that begins with $");
+        }
+    }
+
+    @Test
+    void onlyTheGroupOfASharedSubscriptionTakesADeliveryPolicy() throws Exception {
+        FeatureLevels.set(stations, 6);
+        cluster.createStation("policies", 1);
+        MqttTestClient device = connect(v5("policy").properties(MqttTestClient.numbers(0x11, 600)));
+        device.subscribe("policies/#", 1);
+        device.subscribe("$share/mqtt-workers/policies/#", 1);
+
+        assertThatThrownBy(() -> orderByKey("mqtt-policy")).hasMessageContaining("the group of an MQTT session");
+        assertThat(orderByKey("mqtt-workers")).containsEntry(DeliveryPolicy.ORDER_BY, "key");
+    }
+
+    /// @return the group's new metadata
+    private Map<String, String> orderByKey(String group) throws Exception {
+        JetStreamManagement management = cluster.nats().jetStreamManagement();
+        ConsumerConfiguration current =
+                management.getConsumerInfo("policies$1", group).getConsumerConfiguration();
+        Map<String, String> metadata = new HashMap<>(current.getMetadata());
+        metadata.put(DeliveryPolicy.ORDER_BY, "key");
+        return management
+                .addOrUpdateConsumer(
+                        "policies$1",
+                        ConsumerConfiguration.builder(current)
+                                .metadata(metadata)
+                                .build())
+                .getConsumerConfiguration()
+                .getMetadata();
     }
 
     @Test

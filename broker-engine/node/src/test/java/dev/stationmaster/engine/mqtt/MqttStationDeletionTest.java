@@ -6,11 +6,17 @@ import static dev.stationmaster.engine.mqtt.MqttTestClient.v3;
 import static dev.stationmaster.engine.mqtt.MqttTestClient.v5;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
 import dev.stationmaster.engine.boot.ProtocolCluster;
+import dev.stationmaster.engine.grpc.GrpcStationClient;
+import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import dev.stationmaster.testing.IntegrationTest;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageType;
+import io.netty.handler.codec.mqtt.MqttQoS;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,6 +65,20 @@ class MqttStationDeletionTest extends MqttClusterSupport {
                         "$memphis_station_destructions",
                         Map.of("station_name", station, "username", ProtocolCluster.ROOT)))
                 .isEmpty();
+    }
+
+    private static CompletableFuture<Boolean> startDeleting(String station) {
+        return cluster.services(1).openDetached("", "test", "test").admin().deleteStation(station);
+    }
+
+    private void flood(String topic, int count) throws IOException {
+        MqttTestClient publisher = connect(3, v5(""));
+        for (int i = 1; i <= count; i++) {
+            publisher.send(message(topic, "x", 1).messageId(i).build());
+        }
+        for (int i = 1; i <= count; i++) {
+            publisher.next(MqttMessageType.PUBACK);
+        }
     }
 
     /// With one message in flight at a time.
@@ -192,8 +212,7 @@ class MqttStationDeletionTest extends MqttClusterSupport {
         MqttTestClient control = connect(3, v5(""));
         List<String> sent = new ArrayList<>();
 
-        CompletableFuture<Boolean> deleted =
-                cluster.services(1).openDetached("", "test", "test").admin().deleteStation("meters");
+        CompletableFuture<Boolean> deleted = startDeleting("meters");
         for (int after = 0; after < 3; after += deleted.isDone() ? 1 : 0) {
             sent.add(Integer.toString(sent.size()));
             control.publish("meters/a", sent.getLast());
@@ -202,6 +221,111 @@ class MqttStationDeletionTest extends MqttClusterSupport {
         assertThat(deleted.join()).isTrue();
         assertThat(live.take(sent.size())).isEqualTo(sent);
         assertThat(connect(2, slow("meters", true)).take(sent.size())).isEqualTo(sent);
+    }
+
+    @Test
+    void willsAndOtherProtocolsWaitForTheDeletion() throws Exception {
+        cluster.createStation("pumps", 1);
+        sleep("pumps", "pumps/+");
+        // It acknowledges nothing, so the deletion goes on for 2 s after the other backlog is copied.
+        connect(2, slow("", false)).subscribe("$share/g/pumps/first", 1);
+        connect(3, v5("")).publish("pumps/first", "first");
+        MqttTestClient dying = connect(
+                3,
+                v5("").willFlag(true)
+                        .willQoS(MqttQoS.AT_LEAST_ONCE)
+                        .willTopic("pumps/will")
+                        .willMessage(new byte[1]));
+        ConnectionFactory factory = new ConnectionFactory();
+        factory.setHost("127.0.0.1");
+        factory.setPort(cluster.config(3).protocols().amqp());
+        factory.setUsername(ProtocolCluster.ROOT);
+        factory.setPassword(ProtocolCluster.PASSWORD);
+        try (Connection amqp = factory.newConnection();
+                GrpcStationClient grpc = new GrpcStationClient(
+                        cluster.config(3).protocols().grpc(), ProtocolCluster.ROOT, ProtocolCluster.PASSWORD)) {
+            Channel channel = amqp.createChannel();
+            channel.confirmSelect();
+            assertThat(grpc.publishToTopic("pumps/not/subscribed")).isTrue();
+            CompletableFuture<Boolean> deleted = startDeleting("pumps");
+            eventually().until(() -> !copies("pumps").isEmpty());
+
+            dying.close();
+            channel.basicPublish("amq.topic", "pumps.amqp", null, new byte[1]);
+            assertThat(grpc.publishToTopic("pumps/grpc")).isTrue();
+            channel.waitForConfirmsOrDie(ProtocolCluster.TIMEOUT.toMillis());
+            assertThat(deleted.join()).isTrue();
+        }
+
+        MqttTestClient device = connect(2, v5("pumps").cleanSession(false));
+        List<String> topics = new ArrayList<>();
+        while (topics.size() < 4) {
+            topics.add(device.receive().topic());
+        }
+        assertThat(topics).containsExactlyInAnyOrder("pumps/first", "pumps/will", "pumps/amqp", "pumps/grpc");
+    }
+
+    @Test
+    void aPersistentClientThatStaysBeyondTheLimitIsDisconnected() throws Exception {
+        cluster.createStation("belts", 1);
+        MqttTestClient device = connect(2, slow("belts", true));
+        device.subscribe("belts/#", 1);
+        flood("belts/a", MqttLimits.SESSION_SAVED_MESSAGES + 1);
+
+        delete("belts");
+
+        assertThat(device.awaitClose()).isEqualTo(ReasonCode.ADMINISTRATIVE_ACTION.value());
+    }
+
+    @Test
+    void settledMessagesDoNotDisplaceTheBacklogOfAShare() throws Exception {
+        cluster.createStation("tasks", 1);
+        MqttTestClient worker = connect(2, v5("tasks").properties(numbers(SESSION_EXPIRY, 600)));
+        worker.subscribe("$share/g/tasks/+", 1);
+        MqttTestClient control = connect(3, v5(""));
+        control.publish("tasks/a", "unacknowledged");
+        worker.receive();
+        flood("tasks/a", MqttLimits.SESSION_SAVED_MESSAGES);
+        worker.take(MqttLimits.SESSION_SAVED_MESSAGES);
+        worker.disconnect();
+        control.publish("tasks/a", "undelivered");
+
+        delete("tasks");
+
+        assertThat(connect(2, v5("tasks").cleanSession(false)).take(MqttLimits.SESSION_SAVED_MESSAGES))
+                .startsWith("unacknowledged")
+                .endsWith("undelivered");
+    }
+
+    @Test
+    void aSessionThatEndsDuringTheCopyingLeavesNoCopies() throws Exception {
+        cluster.createStation("cranes", 1);
+        sleep("cranes", "cranes/+");
+        sleep("cranes-second", "$share/g/cranes/+");
+        connect(2, slow("cranes-first", true)).subscribe("$share/g/cranes/+", 1);
+        connect(3, v5("")).publish("cranes/a", "lift");
+        CompletableFuture<Boolean> deleted = startDeleting("cranes");
+        eventually().until(() -> !copies("cranes").isEmpty());
+
+        connect(2, v5("cranes-first"));
+
+        assertThat(deleted.join()).isTrue();
+        assertThat(copies("cranes-first")).isEmpty();
+    }
+
+    @Test
+    void anUnreadableSessionDoesNotStopTheCopying() throws Exception {
+        cluster.createStation("taps", 1);
+        sleep("taps", "$share/g/taps/+");
+        connect(3, v5("")).publish("taps/a", "kept");
+        RecordTable sessions = cluster.services(1).table(SessionRecords.TABLE);
+        sessions.put("mqtt-damaged", MqttTestClient.bytes("{}"), RecordTable.ANY)
+                .join();
+
+        delete("taps");
+        sessions.delete("mqtt-damaged", RecordTable.ANY).join();
+
+        assertThat(copies("taps")).hasSize(1);
     }
 
     @Test
@@ -227,12 +351,7 @@ class MqttStationDeletionTest extends MqttClusterSupport {
         MqttTestClient clean = connect(2, slow("", false));
         clean.subscribe("flood/large", 1);
         MqttTestClient control = connect(3, v5(""));
-        for (int i = 1; i <= MqttLimits.SESSION_SAVED_MESSAGES + 1; i++) {
-            control.send(message("flood/small", "x", 1).messageId(i + 100).build());
-        }
-        for (int i = 0; i <= MqttLimits.SESSION_SAVED_MESSAGES; i++) {
-            control.next(MqttMessageType.PUBACK);
-        }
+        flood("flood/small", MqttLimits.SESSION_SAVED_MESSAGES + 1);
         for (int i = 0; i < 5; i++) {
             control.publish("flood/large", "x".repeat(600_000));
         }

@@ -49,7 +49,9 @@ record BulkLoss(List<Outcome<MessageLoss>> previews) {
             lines.add(t("bulk.loss.groups", groups, atLeast + Figures.count(sum(BulkLoss::unacknowledged))));
         }
         long retained = sum(MessageLoss::retained);
-        if (retained > 0) {
+        if (known.stream().anyMatch(MessageLoss::isRetainedUnknown)) {
+            lines.add(t("loss.retained.unknown"));
+        } else if (retained > 0) {
             lines.add(t("loss.retained", retained, Figures.count(retained)));
         }
         long schedules = sum(MessageLoss::schedules);

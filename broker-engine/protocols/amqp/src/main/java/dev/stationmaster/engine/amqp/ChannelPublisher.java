@@ -55,6 +55,11 @@ final class ChannelPublisher {
         Envelope sent = content.envelope();
         scope.counters()
                 .onMessageReceived(content.body().length + sent.properties().encoded().length);
+        return route(content);
+    }
+
+    private CompletableFuture<Void> route(Content content) {
+        Envelope sent = content.envelope();
         if (sent.exchange().isEmpty()) {
             publishToQueues(content);
         } else {
@@ -64,6 +69,11 @@ final class ChannelPublisher {
             Optional<TopicAddress> topic = exchange.name().equals(Exchange.TOPICS)
                     ? MessageMapping.topicOf(sent.routingKey()).map(scope.client()::locate)
                     : Optional.empty();
+            CompletableFuture<Void> hold =
+                    topic.isPresent() ? scope.client().holdOn(topic.get().station()) : null;
+            if (hold != null) {
+                return scope.client().onExecutor(hold).thenCompose(_ -> route(content));
+            }
             if (topic.isPresent()
                     && scope.client().station(topic.get().station()).isEmpty()) {
                 return scope.client()

@@ -14,6 +14,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// A call of `Publish` or `PublishStream`.
@@ -80,6 +81,11 @@ final class PublishCall extends StationCall<PublishResponse> {
         }
         TopicAddress address = hasTopic ? topicOf(request) : stationOf(request);
         String station = address.station();
+        CompletableFuture<Void> hold = hasTopic ? client.holdOn(station) : null;
+        if (hold != null) {
+            client.onExecutor(hold).whenComplete((_, _) -> run(this::publishWaiting));
+            return;
+        }
         if (hasTopic && !client.topics().mayWrite(station, request.getTopic())) {
             throw new StationException(
                     StationException.Kind.NOT_ALLOWED, client.topics().writeRefusal(station, request.getTopic()));
@@ -118,6 +124,10 @@ final class PublishCall extends StationCall<PublishResponse> {
                 : "the request has both a station and a topic";
         if (!problem.isEmpty()) {
             throw Statuses.invalid(problem);
+        }
+        String unavailable = login.client().upgradeProblem(request.getTopic());
+        if (!unavailable.isEmpty()) {
+            throw new StationException(StationException.Kind.UNAVAILABLE, unavailable);
         }
         return login.client().locate(request.getTopic());
     }

@@ -7,12 +7,15 @@ import dev.stationmaster.engine.stationclient.KeyFilter;
 import dev.stationmaster.engine.stationclient.PartitionLog;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationClient;
+import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationMessage;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.TopicAddress;
 import dev.stationmaster.engine.stationclient.TopicRights;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,9 +70,32 @@ final class BacklogSaver {
         }
         if (copier.hasCopied) {
             SessionRecord saved = session.withSavedThrough(log.stationId(), log.number(), copier.through);
-            await(sessions.put(name, saved, found.revision()));
+            try {
+                await(sessions.put(name, saved, found.revision()));
+            } catch (StationException e) {
+                if (e.kind() == StationException.Kind.CONFLICT) {
+                    discardIfEnded(name, session.id());
+                }
+                throw e;
+            }
         }
         return copier.through;
+    }
+
+    /// Deletes the copies of a session that ended while they were written; nothing else would.
+    ///
+    /// @return whether it has ended
+    boolean discardIfEnded(String name, String sessionId) {
+        SessionRecords.Revised found = sessions.find(name);
+        if (found != null
+                && found.record().id().equals(sessionId)
+                && found.record().presence().state() != SessionRecord.State.ENDING) {
+            return false;
+        }
+        List<CompletableFuture<Long>> deletions = new ArrayList<>();
+        SavedMessage.forEach(table, name, sessionId, copy -> deletions.add(table.delete(copy.key(), RecordTable.ANY)));
+        deletions.forEach(BlockingCalls::await);
+        return true;
     }
 
     /// Its next connection then creates a group that starts at the default station's first message.

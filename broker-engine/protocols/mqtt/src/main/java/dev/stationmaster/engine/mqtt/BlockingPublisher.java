@@ -19,8 +19,7 @@ record BlockingPublisher(StationServices stations, RetainedMessages retained) {
     /// @throws StationException if it was refused, or `UNAVAILABLE` if the outcome is unknown
     Published publish(StationClient client, ApplicationMessage message, String id) {
         await(stations.queuesKnown());
-        TopicAddress address =
-                await(CompletableFuture.supplyAsync(() -> client.locate(message.topic()), client.executor()));
+        TopicAddress address = locateAfterDeletions(client, message.topic());
         if (client.station(address.station()).isEmpty()) {
             await(client.admin().declareTopicStation());
         }
@@ -45,5 +44,16 @@ record BlockingPublisher(StationServices stations, RetainedMessages retained) {
             case PublishResult.Unknown(String reason) ->
                 throw new StationException(Kind.UNAVAILABLE, "the message may or may not be stored: " + reason);
         };
+    }
+
+    private static TopicAddress locateAfterDeletions(StationClient client, String topic) {
+        while (true) {
+            TopicAddress address = await(CompletableFuture.supplyAsync(() -> client.locate(topic), client.executor()));
+            CompletableFuture<Void> hold = client.holdOn(address.station());
+            if (hold == null) {
+                return address;
+            }
+            await(hold.thenApply(_ -> true));
+        }
     }
 }

@@ -43,6 +43,9 @@ final class ClientIdRegistry {
 
         /// Completes on any thread; after `DRAIN`, with the shared subscriptions that no record lists.
         CompletableFuture<List<ShareMember>> onDeletionStep(DeletionSteps.Step step);
+
+        /// Whether one of its filters concerns the station.
+        CompletableFuture<Boolean> subscribesTo(String station);
     }
 
     ClientIdRegistry(StationServices stations) {

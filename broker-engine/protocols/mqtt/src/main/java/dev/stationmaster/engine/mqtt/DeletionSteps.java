@@ -25,6 +25,7 @@ final class DeletionSteps {
     /// A hold ends by itself, in case its last step is lost.
     private static final long HOLD_SECONDS_MAX = 30;
 
+    private static final long QUERY_MILLIS_MAX = 250;
     private static final long OWNER_POLL_MILLIS = 500;
     private static final Duration DIRECTORY_POLL = Duration.ofMillis(5);
 
@@ -53,7 +54,8 @@ final class DeletionSteps {
     record Step(int version, Phase phase, String id, String process, long stationId, String station, List<Long> last) {}
 
     /// @param isContended whether another deletion of the station is running
-    record Response(int version, boolean isContended, List<ShareMember> members) {}
+    /// @param hasSubscribers for `HOLD`, whether a connected session may have a filter that concerns the station
+    record Response(int version, boolean isContended, boolean hasSubscribers, List<ShareMember> members) {}
 
     private record Hold(String station, CompletableFuture<Void> released) {}
 
@@ -96,11 +98,17 @@ final class DeletionSteps {
         return responses;
     }
 
+    /// As [#runEverywhere] without waiting for the other nodes.
+    void startEverywhere(Step step) {
+        var _ = peers.askOthers(RecordJson.write(step), RESPONSE_TIMEOUT);
+        run(step);
+    }
+
     private Response run(Step step) {
         switch (step.phase()) {
             case HOLD -> {
                 if (!tryHold(step)) {
-                    return new Response(RecordJson.VERSION, true, List.of());
+                    return new Response(RecordJson.VERSION, true, true, List.of());
                 }
             }
             case DRAIN -> {}
@@ -108,7 +116,7 @@ final class DeletionSteps {
             case RELEASE -> {
                 Optional.ofNullable(holds.get(step.id()))
                         .ifPresent(hold -> hold.released().complete(null));
-                return new Response(RecordJson.VERSION, false, List.of());
+                return new Response(RecordJson.VERSION, false, false, List.of());
             }
         }
         List<CompletableFuture<List<ShareMember>>> results = clients.holders().stream()
@@ -116,10 +124,19 @@ final class DeletionSteps {
                         .exceptionally(_ -> List.of())
                         .completeOnTimeout(List.of(), STEP_MILLIS_MAX, TimeUnit.MILLISECONDS))
                 .toList();
+        List<ShareMember> members =
+                results.stream().flatMap(result -> result.join().stream()).toList();
         return new Response(
-                RecordJson.VERSION,
-                false,
-                results.stream().flatMap(result -> result.join().stream()).toList());
+                RecordJson.VERSION, false, step.phase() == Phase.HOLD && hasSubscribers(step.station()), members);
+    }
+
+    private boolean hasSubscribers(String station) {
+        List<CompletableFuture<Boolean>> results = clients.holders().stream()
+                .map(holder -> holder.subscribesTo(station)
+                        .exceptionally(_ -> true)
+                        .completeOnTimeout(true, QUERY_MILLIS_MAX, TimeUnit.MILLISECONDS))
+                .toList();
+        return results.stream().anyMatch(CompletableFuture::join);
     }
 
     /// @return false if another deletion holds the station as well

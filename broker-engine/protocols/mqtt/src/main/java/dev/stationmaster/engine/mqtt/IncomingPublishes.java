@@ -82,7 +82,7 @@ final class IncomingPublishes {
         connection.counters().onMessageReceived(entry.bytes);
         scope.services().statistics().received().onPublish(message.payload().length);
         String problem = TopicNames.problem(message.topic());
-        problem = problem.isEmpty() ? TopicNames.upgradeProblem(scope.services().stations(), message.topic()) : problem;
+        problem = problem.isEmpty() ? client.upgradeProblem(message.topic()) : problem;
         if (!problem.isEmpty()) {
             refuse(entry, ReasonCode.TOPIC_NAME_INVALID, problem);
         } else if (TopicNames.isReserved(message.topic())) {
@@ -195,7 +195,7 @@ final class IncomingPublishes {
             return;
         }
         TopicAddress address = client.locate(message.topic());
-        CompletableFuture<Void> hold = scope.services().deletions().holdOn(address.station());
+        CompletableFuture<Void> hold = client.holdOn(address.station());
         entry.isHeld = hold != null;
         if (hold != null) {
             connection.pauseUntil(client.onExecutor(hold).thenRun(() -> prepare(entry, message, isResent)));

@@ -30,6 +30,7 @@ public final class MqttServer implements ChannelServer {
         SessionRecords sessions = new SessionRecords(stations, index, new WillPublisher(stations, retained), shares);
         stations.table(SessionRecords.TABLE).view().observe(index);
         DeletionSteps steps = new DeletionSteps(stations, clients);
+        stations.holdTopics(steps::holdOn);
         this.deletion = new StationDeletion(stations, steps, new BacklogSaver(stations, sessions));
         this.services = new MqttServices(
                 context,

@@ -75,7 +75,7 @@ final class MqttSession implements ClientIdRegistry.Holder {
                     ReasonCode.NOT_AUTHORIZED,
                     "will refused: " + client.topics().writeRefusal(station, topic));
         }
-        String problem = TopicNames.upgradeProblem(services.stations(), topic);
+        String problem = client.upgradeProblem(topic);
         if (!problem.isEmpty()) {
             throw new MqttException(ReasonCode.TOPIC_NAME_INVALID, problem);
         }
@@ -276,8 +276,9 @@ final class MqttSession implements ClientIdRegistry.Holder {
 
     @Override
     public CompletableFuture<List<ShareMember>> onDeletionStep(DeletionSteps.Step step) {
+        // A clean start has nothing to save, and may be waiting for the deletion to publish its predecessor's will.
         return CompletableFuture.supplyAsync(() -> opened, client.executor())
-                .thenCompose(isOpen -> isOpen)
+                .thenCompose(isOpen -> request.isCleanStart() ? CompletableFuture.completedFuture(null) : isOpen)
                 .thenComposeAsync(
                         _ -> parts == null || isClosing ? CompletableFuture.completedFuture(null) : run(step, parts),
                         client.executor())
@@ -286,6 +287,12 @@ final class MqttSession implements ClientIdRegistry.Holder {
                                 ? released.thenApply(_ -> List.of())
                                 : CompletableFuture.completedFuture(cleanShares(step)),
                         client.executor());
+    }
+
+    @Override
+    public CompletableFuture<Boolean> subscribesTo(String station) {
+        return CompletableFuture.supplyAsync(
+                () -> parts != null && parts.subscriptions().concerns(station), client.executor());
     }
 
     private CompletableFuture<Void> run(DeletionSteps.Step step, Parts open) {

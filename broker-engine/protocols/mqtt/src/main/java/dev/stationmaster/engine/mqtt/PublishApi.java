@@ -25,6 +25,7 @@ record PublishApi(Supplier<MqttServices> services) {
         ApplicationMessage message = messageOf(request);
         StationServices stations = services.get().stations();
         String unavailable = stations.unavailableReason(ApplicationMessage.PROTOCOL);
+        unavailable = unavailable.isEmpty() ? stations.upgradeProblem(message.topic()) : unavailable;
         if (!unavailable.isEmpty()) {
             throw new StationException(Kind.UNAVAILABLE, unavailable);
         }

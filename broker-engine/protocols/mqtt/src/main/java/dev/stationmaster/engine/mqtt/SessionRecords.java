@@ -196,7 +196,13 @@ final class SessionRecords {
                     if (found != null && found.record().presence().isHeldBy(connectionId)) {
                         SessionRecord record = found.record().withSent(handedOver);
                         Presence gone = record.presence().next(State.DISCONNECTED, process, expirySeconds);
-                        advance(name, record.with(gone, keepsWill ? record.will() : null), found.revision());
+                        Will will = keepsWill ? record.will() : null;
+                        if (will != null && wills.isHeld(will)) {
+                            // The deletion waits for this record, so the will is left to the sweep.
+                            await(put(name, record.with(gone, will), found.revision()));
+                        } else {
+                            advance(name, record.with(gone, will), found.revision());
+                        }
                     }
                     return;
                 } catch (StationException e) {

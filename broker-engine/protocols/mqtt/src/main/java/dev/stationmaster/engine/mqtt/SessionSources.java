@@ -260,11 +260,21 @@ final class SessionSources {
                 .hasInFlight(at -> at.station().equals(TopicAddress.DEFAULT_STATION)
                         && at.sequence() <= own.olderThrough.getOrDefault(at.partition(), 0L));
         return own.isStarted && !hasOlderInFlight
-                ? Objects.requireNonNull(own.member).flush().thenApply(_ -> true)
-                : client.admin()
-                        .describeGroup(own.source.station().name(), scope.name())
-                        .thenApply(group -> group.isEmpty()
-                                || group.get().undelivered() + group.get().unacknowledged() == 0);
+                ? Objects.requireNonNull(own.member).flush().thenCompose(_ -> canBeCopied(own, last))
+                : hasBacklogOfAtMost(own, 0);
+    }
+
+    private CompletableFuture<Boolean> canBeCopied(Open own, List<Long> last) {
+        return last.stream().mapToLong(Long::longValue).sum() <= MqttLimits.SESSION_SAVED_MESSAGES
+                ? CompletableFuture.completedFuture(true)
+                : hasBacklogOfAtMost(own, MqttLimits.SESSION_SAVED_MESSAGES);
+    }
+
+    private CompletableFuture<Boolean> hasBacklogOfAtMost(Open own, long messages) {
+        return client.admin()
+                .describeGroup(own.source.station().name(), scope.name())
+                .thenApply(group -> group.isEmpty()
+                        || group.get().undelivered() + group.get().unacknowledged() <= messages);
     }
 
     private void disconnect(String reason) {

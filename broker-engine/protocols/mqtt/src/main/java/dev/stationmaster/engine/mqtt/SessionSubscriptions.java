@@ -222,7 +222,7 @@ final class SessionSubscriptions {
     }
 
     private void requireReadableByAllNodes(TopicFilter filter) {
-        String problem = TopicNames.upgradeProblem(scope.services().stations(), filter.pattern());
+        String problem = client.upgradeProblem(filter.pattern());
         if (!problem.isEmpty()) {
             throw new MqttException(ReasonCode.TOPIC_FILTER_INVALID, problem);
         }

@@ -19,7 +19,9 @@ import dev.stationmaster.engine.stationclient.TopicRights;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -80,7 +82,13 @@ final class StationBacklogs {
         await(view.caughtUp().thenApply(_ -> true));
         List<ShareMember> members = new ArrayList<>(cleanMembers);
         for (StoredRecord stored : List.copyOf(view.all())) {
-            SessionRecord session = SessionRecord.parse(stored);
+            SessionRecord session;
+            try {
+                session = SessionRecord.parse(stored);
+            } catch (StationException e) {
+                results.add(CompletableFuture.completedFuture(stored.key() + " (" + e.getMessage() + ")"));
+                continue;
+            }
             if (session.presence().isExpired(System.currentTimeMillis())
                     || !rightsOf(session).mayReadSomeIn(station.name())) {
                 continue;
@@ -190,7 +198,8 @@ final class StationBacklogs {
                 Duration.ZERO);
         Copier copier = new Copier(
                 backlog, () -> isConnected(session) || !filters.hasOlderThan(station) || saveOlder(name, session));
-        return partitions.stream().allMatch(copier::tryCopy);
+        boolean isComplete = partitions.stream().allMatch(copier::tryCopy);
+        return copier.discardIfEnded() || isComplete;
     }
 
     /// Copies are delivered before the default station's messages, so those from before this station must be copied
@@ -230,6 +239,7 @@ final class StationBacklogs {
         if (member.kind() != ShareMember.Kind.OFFLINE) {
             awaitAcknowledged(group);
         }
+        ShareSelection selection = new ShareSelection(group);
         Backlog backlog = new Backlog(
                 member.name(),
                 member.sessionId(),
@@ -237,9 +247,14 @@ final class StationBacklogs {
                 group,
                 isAnyOlder(members, station),
                 Set.of(filter.keysAfterFirstLevel()),
-                _ -> true,
+                selection::takes,
                 member.kind() == ShareMember.Kind.CLEAN ? CLEAN_SESSION_TTL : Duration.ZERO);
-        return partitions.stream().allMatch(new Copier(backlog, () -> true)::tryCopy);
+        Copier copier = new Copier(backlog, () -> true);
+        boolean isComplete = partitions.stream().allMatch(copier::tryCopy) && !selection.hasSkipped;
+        if (member.kind() != ShareMember.Kind.CLEAN && copier.discardIfEnded()) {
+            return members.size() == 1 || saveShare(filter, members.subList(1, members.size()));
+        }
+        return isComplete;
     }
 
     private static boolean isAnyOlder(List<ShareMember> members, Station than) {
@@ -281,6 +296,34 @@ final class StationBacklogs {
         }
     }
 
+    /// Keeps room for a shared group's undelivered messages. Those between its ack floor and its last delivery may
+    /// be settled already, and the group does not say which, so they get only the rest of the limit.
+    private final class ShareSelection {
+        /// By partition.
+        private final Map<Integer, Long> lastDelivered = new HashMap<>();
+
+        private long roomForDelivered;
+        private boolean hasSkipped;
+
+        ShareSelection(String group) {
+            await(node.admin().describeGroup(station.name(), group)).ifPresent(info -> {
+                roomForDelivered =
+                        Math.max(info.unacknowledged(), MqttLimits.SESSION_SAVED_MESSAGES - info.undelivered());
+                partitions.forEach(log -> lastDelivered.put(log.number(), log.lastDelivered(group)));
+            });
+        }
+
+        /// Call it once for each message, oldest first.
+        boolean takes(StationMessage message) {
+            if (message.sequence() > lastDelivered.getOrDefault(message.partition(), 0L)) {
+                return true;
+            }
+            roomForDelivered--;
+            hasSkipped |= roomForDelivered < 0;
+            return roomForDelivered >= 0;
+        }
+    }
+
     /// Writes the copies of one backlog, oldest first, until a limit is reached.
     private final class Copier {
         private final Backlog backlog;
@@ -308,6 +351,11 @@ final class StationBacklogs {
                 through = page.messages().isEmpty() ? -1 : page.through();
             }
             return true;
+        }
+
+        /// As [BacklogSaver#discardIfEnded], if there are copies.
+        boolean discardIfEnded() {
+            return count >= 0 && saver.discardIfEnded(backlog.name(), backlog.sessionId());
         }
 
         private boolean tryWrite(List<StationMessage> messages) {

@@ -33,6 +33,10 @@ final class StationDeletion {
     private final BacklogSaver saver;
     private final StationClient node;
 
+    /// @param id of the deletion
+    /// @param hasSubscribers whether a connected session may receive from the station
+    private record Hold(String id, boolean hasSubscribers) {}
+
     StationDeletion(StationServices stations, DeletionSteps steps, BacklogSaver saver) {
         this.stations = stations;
         this.steps = steps;
@@ -45,29 +49,36 @@ final class StationDeletion {
     /// @param delete runs once, and returns whether the station is gone
     /// @return what could not be saved; `""` for nothing
     String run(String name, BooleanSupplier delete) {
-        Station station = node.station(name).filter(this::mayHaveSubscribers).orElse(null);
-        if (station == null) {
-            boolean _ = delete.getAsBoolean();
-            return "";
-        }
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
-        String id = hold(station, deadlineNanos);
-        try {
-            String loss =
-                    node.station(name).filter(now -> now.id() == station.id()).isPresent()
-                            ? save(station, id, deadlineNanos)
-                            : "";
-            if (!delete.getAsBoolean()) {
+        while (true) {
+            Station station =
+                    node.station(name).filter(this::mayHaveSubscribers).orElse(null);
+            if (station == null) {
+                boolean _ = delete.getAsBoolean();
                 return "";
             }
-            runStep(DeletionSteps.Phase.DELETED, id, station, List.of());
-            if (!loss.isEmpty()) {
-                LOG.warn("{}", loss);
+            Hold hold = hold(station, deadlineNanos);
+            try {
+                // Otherwise another deletion came first, and the name may now be that of a new station.
+                if (node.station(name).filter(now -> now.id() == station.id()).isPresent()) {
+                    return saveAndDelete(station, hold, deadlineNanos, delete);
+                }
+            } finally {
+                steps.startEverywhere(step(DeletionSteps.Phase.RELEASE, hold.id(), station, List.of()));
             }
-            return loss;
-        } finally {
-            runStep(DeletionSteps.Phase.RELEASE, id, station, List.of());
         }
+    }
+
+    private String saveAndDelete(Station station, Hold hold, long deadlineNanos, BooleanSupplier delete) {
+        String loss = save(station, hold, deadlineNanos);
+        if (!delete.getAsBoolean()) {
+            return "";
+        }
+        runStep(DeletionSteps.Phase.DELETED, hold.id(), station, List.of());
+        if (!loss.isEmpty()) {
+            LOG.warn("{}", loss);
+        }
+        return loss;
     }
 
     private boolean mayHaveSubscribers(Station station) {
@@ -79,28 +90,24 @@ final class StationDeletion {
     }
 
     /// Lets another deletion of the same station end first, whose copies this one would discard.
-    ///
-    /// @return the deletion's ID
-    private String hold(Station station, long deadlineNanos) {
+    private Hold hold(Station station, long deadlineNanos) {
         while (true) {
             String id = UUID.randomUUID().toString();
-            if (runStep(DeletionSteps.Phase.HOLD, id, station, List.of()).stream()
-                            .noneMatch(DeletionSteps.Response::isContended)
+            List<DeletionSteps.Response> responses = runStep(DeletionSteps.Phase.HOLD, id, station, List.of());
+            if (responses.stream().noneMatch(DeletionSteps.Response::isContended)
                     || System.nanoTime() - deadlineNanos >= 0) {
-                return id;
+                return new Hold(id, responses.stream().anyMatch(DeletionSteps.Response::hasSubscribers));
             }
             runStep(DeletionSteps.Phase.RELEASE, id, station, List.of());
             BlockingCalls.backOff(Duration.ofMillis(ThreadLocalRandom.current().nextLong(50, 250)));
         }
     }
 
-    private String save(Station station, String id, long deadlineNanos) {
+    private String save(Station station, Hold hold, long deadlineNanos) {
         CompletableFuture<List<String>> saved =
                 BlockingCalls.supply(() -> StationBacklogs.retryUntil(deadlineNanos, () -> {
-                    List<Long> last = BlockingCalls.await(node.lastSequences(station.name()));
-                    List<ShareMember> cleanMembers = runStep(DeletionSteps.Phase.DRAIN, id, station, last).stream()
-                            .flatMap(response -> response.members().stream())
-                            .toList();
+                    // A station that nobody subscribes to is not read, so it needs no leader.
+                    List<ShareMember> cleanMembers = hold.hasSubscribers() ? drain(station, hold.id()) : List.of();
                     return new StationBacklogs(stations, saver, station, deadlineNanos).save(cleanMembers);
                 }));
         try {
@@ -118,9 +125,21 @@ final class StationDeletion {
         }
     }
 
+    /// @return the clean sessions that share a subscription to the station
+    private List<ShareMember> drain(Station station, String id) {
+        List<Long> last = BlockingCalls.await(node.lastSequences(station.name()));
+        return runStep(DeletionSteps.Phase.DRAIN, id, station, last).stream()
+                .flatMap(response -> response.members().stream())
+                .toList();
+    }
+
     private List<DeletionSteps.Response> runStep(
             DeletionSteps.Phase phase, String id, Station station, List<Long> last) {
-        return steps.runEverywhere(new DeletionSteps.Step(
-                RecordJson.VERSION, phase, id, stations.liveness().id(), station.id(), station.name(), last));
+        return steps.runEverywhere(step(phase, id, station, last));
+    }
+
+    private DeletionSteps.Step step(DeletionSteps.Phase phase, String id, Station station, List<Long> last) {
+        return new DeletionSteps.Step(
+                RecordJson.VERSION, phase, id, stations.liveness().id(), station.id(), station.name(), last);
     }
 }

@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.mqtt;
 
-import dev.stationmaster.engine.stationclient.StationServices;
 import io.netty.buffer.ByteBufUtil;
 import java.util.regex.Pattern;
 
@@ -10,7 +9,6 @@ final class TopicNames {
     private static final char REPLACEMENT = (char) 0xfffd;
 
     private static final Pattern RESERVED = Pattern.compile("\\$(SYS|share)(/.*)?", Pattern.DOTALL);
-    private static final Pattern SYSTEM = Pattern.compile("\\$SYS(/.*)?", Pattern.DOTALL);
     private static final Pattern BRIDGE_STATE = Pattern.compile("\\$SYS/broker/connection/[^/]+/state");
 
     private TopicNames() {}
@@ -43,14 +41,6 @@ final class TopicNames {
             return "topic of " + bytes + " bytes exceeds the limit of " + MqttLimits.TOPIC_BYTES + " bytes";
         }
         return "";
-    }
-
-    /// Why a topic or filter cannot be served yet; `""` if it can. Nodes of an earlier release discard the
-    /// messages of topics that begin with a dollar sign. System topics are exempt: a bridge needs one to connect.
-    static String upgradeProblem(StationServices stations, String topic) {
-        return topic.startsWith("$") && !SYSTEM.matcher(topic).matches()
-                ? stations.unavailableReason("a topic that begins with $", MqttLimits.FEATURE_LEVEL)
-                : "";
     }
 
     /// Whether clients may not publish to it. Bridges report their state under `$SYS`.
