@@ -126,6 +126,25 @@ class MqttSessionsTest extends MqttClusterSupport {
     }
 
     @Test
+    void aMessageKeepsTheQosThatItsSubscriptionHadWhenItWasStored() throws Exception {
+        MqttTestClient publisher = connect(3, v5(""));
+        MqttTestClient client = connect(
+                1, v5("raised").properties(numbers(PropertyIds.SESSION_EXPIRY, 60, PropertyIds.RECEIVE_MAXIMUM, 1)));
+        client.subscribe("plant/raised", 1);
+        publisher.publish("plant/raised", "blocking");
+        publisher.publish(MqttTestClient.message("plant/raised", "earlier", 2));
+        Received blocking = client.receive();
+        client.subscribe("plant/raised", 2);
+        publisher.publish(MqttTestClient.message("plant/raised", "later", 2));
+
+        client.acknowledge(blocking);
+        Received earlier = client.receive();
+        client.acknowledge(earlier);
+
+        assertThat(List.of(earlier.qos(), client.receive().qos())).containsExactly(1, 2);
+    }
+
+    @Test
     void aFilterStartsWhenItIsSubscribedEvenIfItsGroupIsBehind() throws Exception {
         MqttTestClient client = connect(
                 1, v5("behind").properties(numbers(PropertyIds.SESSION_EXPIRY, 60, PropertyIds.RECEIVE_MAXIMUM, 1)));

@@ -56,14 +56,19 @@ class MqttStoredFormatsTest {
     }
 
     @Test
-    void whatASessionHasSent() {
+    void whatASessionHasSentAndWithWhichQos() {
         String json = """
-                {"version":1,"id":"s","clientId":"d","user":"u","stations":{"4":"plant"},"subscriptions":[],
+                {"version":1,"id":"s","clientId":"d","user":"u","stations":{"4":"plant"},
+                "subscriptions":[{"filter":{"shareName":"","pattern":"a"},"qos":2,"noLocal":false,"identifier":0,
+                "retainAsPublished":false,"sinceMillis":6,"starts":{},"earlier":{"qos":1,"ends":{"4":[5]}}}],
                 "presence":{"state":"DISCONNECTED","process":"p","connection":"c","sinceMillis":5,"expirySeconds":60},
                 "sent":{"through":{"4":{"1":7}},"beforeMillis":3}}""";
 
-        assertThat(SessionRecord.parse(new StoredRecord("k", 1, bytes(json))).sent())
-                .isEqualTo(new SessionRecord.Sent(Map.of(4L, Map.of(1, 7L)), 3));
+        SessionRecord session = SessionRecord.parse(new StoredRecord("k", 1, bytes(json)));
+
+        assertThat(session.subscriptions().getFirst().earlier())
+                .isEqualTo(new MqttSubscription.EarlierQos(1, Map.of(4L, List.of(5L))));
+        assertThat(session.sent()).isEqualTo(new SessionRecord.Sent(Map.of(4L, Map.of(1, 7L)), 3));
     }
 
     @Test

@@ -278,10 +278,11 @@ final class MessageDispatcher {
         boolean retain = false;
         List<Integer> identifiers = List.of();
         for (MqttSubscription subscription : subscriptions.matching(message.topic())) {
-            boolean isMissed = Math.min(subscription.qos(), message.qos()) == 0
+            int granted = Math.min(subscription.qosFor(stationId, stored), message.qos());
+            boolean isMissed = granted == 0
                     && (isMissed(subscription, stationId, stored) || mayHaveBeenSent(stationId, stored, receipt));
             if (!isMissed && subscription.takes(stationId, stored, scope.name())) {
-                qos = Math.max(qos, Math.min(subscription.qos(), message.qos()));
+                qos = Math.max(qos, granted);
                 retain |= subscription.retainAsPublished() && message.retain();
                 if (subscription.identifier() != 0) {
                     identifiers = identifiers.isEmpty() ? new ArrayList<>(2) : identifiers;

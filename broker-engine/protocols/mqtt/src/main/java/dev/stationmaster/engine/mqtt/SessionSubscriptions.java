@@ -167,7 +167,7 @@ final class SessionSubscriptions {
         return joinShares(added)
                 .thenCompose(_ -> save())
                 .thenCompose(_ -> sources.apply(plan, false))
-                .thenCompose(_ -> readLastSequences(plan, added, lastSequences)
+                .thenCompose(_ -> readLastSequences(plan, withNewQos(accepted), lastSequences)
                         .thenCombine(readLastRevision(accepted.values()), (_, lastRevision) -> lastRevision))
                 .thenCompose(lastRevision -> {
                     accepted.forEach((filter, entry) -> {
@@ -263,6 +263,18 @@ final class SessionSubscriptions {
         return CompletableFuture.allOf(joins.toArray(CompletableFuture<?>[]::new));
     }
 
+    /// The filters that are new or get another QoS.
+    private Set<TopicFilter> withNewQos(Map<TopicFilter, SubscribeRequest.Entry> accepted) {
+        Set<TopicFilter> filters = new HashSet<>();
+        accepted.forEach((filter, entry) -> {
+            MqttSubscription current = active.get(entry.text());
+            if (current == null || current.qos() != entry.grantedQos(filter)) {
+                filters.add(filter);
+            }
+        });
+        return filters;
+    }
+
     /// Called once the sources are in place, so that a new subscription misses nothing after these sequences.
     private CompletableFuture<Void> readLastSequences(
             SourcePlan plan, Set<TopicFilter> filters, Map<Long, List<Long>> result) {
@@ -295,12 +307,23 @@ final class SessionSubscriptions {
                 entry.retainAsPublished(),
                 entry.identifier(),
                 replaced == null ? System.currentTimeMillis() : replaced.sinceMillis(),
-                replaced == null ? Map.copyOf(starts) : replaced.starts());
+                replaced == null ? Map.copyOf(starts) : replaced.starts(),
+                earlierQos(replaced, entry.grantedQos(filter), starts));
         active.put(subscription);
         if (stored != null) {
             stored.put(subscription);
         }
         return subscription;
+    }
+
+    private static MqttSubscription.@Nullable EarlierQos earlierQos(
+            @Nullable MqttSubscription replaced, int qos, Map<Long, List<Long>> lastSequences) {
+        if (replaced == null) {
+            return null;
+        }
+        return replaced.qos() == qos
+                ? replaced.earlier()
+                : new MqttSubscription.EarlierQos(replaced.qos(), Map.copyOf(lastSequences));
     }
 
     private void deactivate(TopicFilter filter) {
