@@ -9,6 +9,7 @@ import static dev.stationmaster.engine.mqtt.MqttTestClient.v5;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.boot.ProtocolCluster;
+import dev.stationmaster.engine.contract.ConsumerPause;
 import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.mqtt.MqttTestClient.Received;
 import dev.stationmaster.engine.stationclient.RecordTable;
@@ -24,6 +25,7 @@ import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import io.netty.handler.codec.mqtt.MqttPublishVariableHeader;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -112,12 +114,7 @@ class MqttSessionsTest extends MqttClusterSupport {
         publisher.publish("plant/at-most-once", "sent");
         assertThat(first.take(1)).containsExactly("sent");
         first.disconnect();
-        eventually()
-                .until(() ->
-                        SessionRecord.parse(sessions().get("mqtt-once").join().orElseThrow())
-                                        .presence()
-                                        .state()
-                                == SessionRecord.State.DISCONNECTED);
+        awaitDisconnected("mqtt-once");
         ConsumerReset reset = new ConsumerReset("mqtt-once", ConsumerReset.To.START, 0, null, false);
         assertThat(cluster.request(ConsumerReset.SUBJECTS + "plant$1", reset)).contains("DONE");
         publisher.publish("plant/at-most-once", "collected");
@@ -142,6 +139,45 @@ class MqttSessionsTest extends MqttClusterSupport {
         client.acknowledge(earlier);
 
         assertThat(List.of(earlier.qos(), client.receive().qos())).containsExactly(1, 2);
+    }
+
+    /// The edited record is that of a node that died between a PUBREC and the acknowledgement to the group.
+    @Test
+    void aReleasedMessageDoesNotComeAgainAfterASecondReconnect() throws Exception {
+        MqttTestClient publisher = connect(3, v5(""));
+        MqttTestClient first = connect(1, persistent("released"));
+        first.subscribe("plant/released", 2);
+        publisher.publish(MqttTestClient.message("plant/released", "once", 2));
+        int packetId = first.receive().id();
+        first.disconnect();
+        awaitDisconnected("mqtt-released");
+        RecordTable packets = cluster.services(1).table(Qos2State.TABLE);
+        String json =
+                new String(packets.get("mqtt-released").join().orElseThrow().value(), StandardCharsets.UTF_8);
+        assertThat(json).contains("\"released\":false");
+        packets.put("mqtt-released", bytes(json.replace("\"released\":false", "\"released\":true")), RecordTable.ANY)
+                .join();
+        cluster.request(
+                ConsumerPause.SUBJECTS + "plant$1",
+                new ConsumerPause("mqtt-released", System.currentTimeMillis() + 3_600_000));
+
+        MqttTestClient second = resume(2, "released");
+        second.next(MqttMessageType.PUBREL);
+        second.reply(MqttMessageType.PUBCOMP, packetId, 0);
+        second.disconnect();
+        awaitDisconnected("mqtt-released");
+        cluster.request(ConsumerPause.SUBJECTS + "plant$1", new ConsumerPause("mqtt-released", 0));
+        publisher.publish("plant/released", "next");
+
+        assertThat(resume(1, "released").take(1)).containsExactly("next");
+    }
+
+    private static void awaitDisconnected(String session) {
+        eventually()
+                .until(() -> SessionRecord.parse(sessions().get(session).join().orElseThrow())
+                                .presence()
+                                .state()
+                        == SessionRecord.State.DISCONNECTED);
     }
 
     @Test

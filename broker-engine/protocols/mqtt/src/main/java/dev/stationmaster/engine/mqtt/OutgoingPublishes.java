@@ -40,9 +40,6 @@ final class OutgoingPublishes {
 
     private final Map<Integer, MessagePosition> unacknowledged = new HashMap<>();
 
-    /// Messages of QoS 2, if the client has confirmed their receipt.
-    private final Set<MessagePosition> received = new HashSet<>();
-
     /// The packet IDs whose PUBREL waits for the cluster.
     private final Set<Integer> releasing = new HashSet<>();
 
@@ -82,7 +79,7 @@ final class OutgoingPublishes {
         for (Map.Entry<Integer, Qos2State.Outgoing> exchange : qos2.outgoing().entrySet()) {
             MessagePosition position = exchange.getValue().position();
             if (excess-- > 0 || exchange.getValue().released() || position == null) {
-                Optional.ofNullable(position).ifPresent(received::add);
+                Optional.ofNullable(position).ifPresent(qos2::noteReceived);
                 inFlight.put(exchange.getKey(), InFlight.RELEASED);
                 writer.acknowledge(PacketWriter.PUBREL, exchange.getKey(), ReasonCode.SUCCESS, "");
             } else {
@@ -145,7 +142,7 @@ final class OutgoingPublishes {
             PacketWriter.Options requested,
             Receipt receipt,
             @Nullable MessagePosition position) {
-        if (position != null && !received.isEmpty() && received.contains(position)) {
+        if (position != null && qos2.wasReceived(position)) {
             receipt.ack();
             return true;
         }
@@ -238,7 +235,7 @@ final class OutgoingPublishes {
         Qos2State.Outgoing state = qos2.outgoing().get(packetId);
         MessagePosition position = state == null ? null : state.position();
         if (position != null && resendIds.remove(position) != null) {
-            received.add(position);
+            qos2.noteReceived(position);
             inFlight.put(packetId, InFlight.RELEASED);
         }
         InFlight sent = inFlight.get(packetId);

@@ -8,10 +8,12 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,9 @@ final class Qos2State {
 
     private static final int COUNTERS = Long.SIZE;
 
+    /// Of earlier connections. Most never come again, so they must not pile up.
+    private static final int RECEIVED_KEPT = 32;
+
     private final StationClient client;
     private final String key;
 
@@ -35,6 +40,7 @@ final class Qos2State {
     private final String sessionId;
     private final Map<Integer, Incoming> incoming = new HashMap<>();
     private final Map<Integer, Outgoing> outgoing = new LinkedHashMap<>();
+    private final Set<MessagePosition> received = new LinkedHashSet<>(0);
     private final BitSet releasedSinceResume = new BitSet(0);
     private long[] generations = new long[0];
     private long[] generationsAtResume = generations;
@@ -59,13 +65,26 @@ final class Qos2State {
     record Outgoing(@Nullable MessagePosition position, boolean released) {}
 
     /// The stored JSON; the maps are by packet ID.
+    ///
+    /// @param received see [#noteReceived]; oldest first
     record Image(
             int version,
             String session,
             long[] generations,
             Map<Integer, Incoming> incoming,
             Map<Integer, Outgoing> outgoing,
-            @Nullable ResumeState resume) {}
+            @Nullable ResumeState resume,
+            @Nullable List<MessagePosition> received) {
+        Image(
+                int version,
+                String session,
+                long[] generations,
+                Map<Integer, Incoming> incoming,
+                Map<Integer, Outgoing> outgoing,
+                @Nullable ResumeState resume) {
+            this(version, session, generations, incoming, outgoing, resume, null);
+        }
+    }
 
     /// @param sessionId `""` unless the session is persistent
     Qos2State(SessionScope scope, String sessionId, Optional<StoredRecord> stored) {
@@ -82,6 +101,8 @@ final class Qos2State {
                 incoming.putAll(image.incoming());
                 outgoing.putAll(image.outgoing());
                 resume = Objects.requireNonNullElse(image.resume(), ResumeState.NONE);
+                List<MessagePosition> earlier = Objects.requireNonNullElse(image.received(), List.of());
+                received.addAll(earlier.subList(Math.max(0, earlier.size() - RECEIVED_KEPT), earlier.size()));
             }
         }
     }
@@ -154,6 +175,16 @@ final class Qos2State {
         hasChanged |= outgoing.remove(packetId) != null;
     }
 
+    /// The client has this message, but its group may not know that. Its exchange can end before the group delivers it
+    /// again, so this outlives the exchange and the connection.
+    void noteReceived(MessagePosition position) {
+        hasChanged |= received.add(position);
+    }
+
+    boolean wasReceived(MessagePosition position) {
+        return !received.isEmpty() && received.contains(position);
+    }
+
     ResumeState resume() {
         return resume;
     }
@@ -179,6 +210,11 @@ final class Qos2State {
         return saved;
     }
 
+    /// A later subscription gets a retained message again.
+    private List<MessagePosition> receivedFromGroups() {
+        return received.stream().filter(position -> !position.inRetained()).toList();
+    }
+
     private void write(RecordTable records) {
         List<CompletableFuture<Void>> covered = waiting;
         waiting = new ArrayList<>(0);
@@ -187,8 +223,14 @@ final class Qos2State {
         CompletableFuture<Long> written = hasChanged
                 ? records.put(
                         key,
-                        RecordJson.write(
-                                new Image(RecordJson.VERSION, sessionId, generations, incoming, outgoing, resume)),
+                        RecordJson.write(new Image(
+                                RecordJson.VERSION,
+                                sessionId,
+                                generations,
+                                incoming,
+                                outgoing,
+                                resume,
+                                receivedFromGroups())),
                         revision)
                 : CompletableFuture.completedFuture(revision);
         hasChanged = false;
