@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.StandstillGuard;
 import dev.stationmaster.testing.TestRun;
 import java.util.EnumMap;
 import java.util.List;
@@ -55,6 +56,7 @@ class SimulationTest {
         clusterSizes.add(run.brokers.size());
         steps += run.timeline.steps();
         confirmed += run.checker.confirmed();
+        StandstillGuard.moved("seed " + seed);
         requireNoViolation(seed, run.timeline, SimulationTest.class);
     }
 
