@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.contract;
 import dev.stationmaster.engine.message.DeliveryPolicy;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// The order and retry settings of a consumer group, written as in a [GroupChange].
 ///
@@ -42,5 +43,15 @@ public record DeliverySettings(
 
     public boolean waitsForDeadLetters() {
         return onDeadLetter.equals(DeliveryPolicy.WAIT);
+    }
+
+    /// The settings once a valid change has reached all partitions.
+    public DeliverySettings after(GroupChange change) {
+        String keptKey = Boolean.TRUE.equals(change.strict()) ? DeliveryPolicy.OFF : orderBy;
+        DeliveryPolicy policy = DeliveryPolicy.of(Map.of(
+                DeliveryPolicy.ORDER_BY, Objects.requireNonNullElse(change.orderBy(), keptKey),
+                DeliveryPolicy.ON_DEAD_LETTER, Objects.requireNonNullElse(change.onDeadLetter(), onDeadLetter),
+                DeliveryPolicy.RETRY_BACKOFF, Objects.requireNonNullElse(change.retryBackoff(), retryBackoff)));
+        return of(policy, keepsDeadLetters, List.of());
     }
 }

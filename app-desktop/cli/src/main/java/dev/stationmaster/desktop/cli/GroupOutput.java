@@ -7,7 +7,6 @@ import dev.stationmaster.desktop.i18n.KeyOrderText;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.desktop.i18n.UnreadText;
-import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.gateway.contract.BlockedKeys;
 import dev.stationmaster.gateway.contract.DeliverySettings;
 import dev.stationmaster.gateway.contract.GroupChange;
@@ -35,13 +34,7 @@ final class GroupOutput {
 
     /// Confirms a change with the settings that the group has now.
     static List<String> changed(String group, DeliverySettings before, boolean wasStrict, GroupChange change) {
-        String orderBy = Boolean.TRUE.equals(change.strict()) ? DeliveryPolicy.OFF : before.orderBy();
-        DeliveryPolicy policy = DeliveryPolicy.of(Map.of(
-                DeliveryPolicy.ORDER_BY, Objects.requireNonNullElse(change.orderBy(), orderBy),
-                DeliveryPolicy.ON_DEAD_LETTER, Objects.requireNonNullElse(change.onDeadLetter(), before.onDeadLetter()),
-                DeliveryPolicy.RETRY_BACKOFF,
-                        Objects.requireNonNullElse(change.retryBackoff(), before.retryBackoff())));
-        DeliverySettings now = DeliverySettings.of(policy, before.keepsDeadLetters(), List.of());
+        DeliverySettings now = before.after(change);
         boolean isStrict = Objects.requireNonNullElse(change.strict(), wasStrict && !now.hasOrderKey());
         List<String> lines = new ArrayList<>(List.of("Updated " + group + "."));
         lines.addAll(delivery(now, isStrict));
