@@ -46,7 +46,7 @@ changed_since() {
 
 # The console includes the manual.
 build_is_stale() (
-  set -- "$home/pom.xml" "$home"/README.* "$home"/docs/*.md
+  set -- "$home/pom.xml" "$home"/README.* "$home"/docs/*.md "$home"/docs/*/*.md
   for module in $(product_modules); do set -- "$@" "$home/$module/pom.xml" "$home/$module/src/main"; done
   changed_since "$home/target/run.args" "$@"
 )

@@ -92,7 +92,7 @@ build_rehearsal() {
   chmod 644 "$app"/*.aot
 }
 
-# One archive serves all programs of a package; docs/packaging.md has the reason. The console's holds the bare
+# One archive serves all programs of a package; docs/development/packaging.md has the reason. The console's holds the bare
 # broker and the command line too.
 rehearse_shared() {
   if [ "$variant" = -headless ]; then

@@ -38,7 +38,7 @@ export function affectedClasses(all, files, dependencies) {
 /** @param {TestClass} test @returns {string[]} prefixes of the files that a test reads by path */
 function pathsReadBy(test) {
   if (hasName(test, "ManualReferencesTest")) return [""];
-  if (hasName(test, "ThreeNodeTest")) return ["docs/nats-permissions.md"]; // through permissions.mjs
+  if (hasName(test, "ThreeNodeTest")) return ["docs/reference/nats-permissions.md"]; // through permissions.mjs
   return [...test.source.matchAll(/"((?:docs|metadata|gateway|broker-engine|app-desktop)\/[^"]*)"|mainSources\("([^"]+)"/g)].map(
     (match) => match[1] ?? match[2],
   );

@@ -1,4 +1,4 @@
-// The parts of ./verify --long; docs/testing.md describes them.
+// The parts of ./verify --long; docs/development/testing.md describes them.
 import { hasName } from "./checkout.mjs";
 
 /**

@@ -27,7 +27,7 @@ test("a change selects its module, the dependents and the tests that read the fi
   assert.deepEqual(affectedAmong(names, "broker-engine/protocols/mqtt/src/main/java/A.java"), names.slice(2));
   assert.deepEqual(affectedAmong(names, "app-desktop/cli/pom.xml"), ["FlowTest"]);
   assert.deepEqual(affectedAmong(names, "gateway/src/test/java/A.java"), []);
-  assert.deepEqual(affectedAmong(names, "docs/nats-permissions.md"), ["PermissionTableTest"]);
+  assert.deepEqual(affectedAmong(names, "docs/reference/nats-permissions.md"), ["PermissionTableTest"]);
   assert.deepEqual(affectedAmong(names, "pom.xml"), names);
 });
 

@@ -45,7 +45,7 @@
               <resources>
                 <resource>
                   <directory>${project.basedir}/../..</directory>
-                  <includes><include>README.md</include><include>docs/*.md</include><include>docs/images/*.png</include></includes>
+                  <includes><include>README.md</include><include>docs/*.md</include><include>docs/*/*.md</include><include>docs/images/*.png</include></includes>
                 </resource>
               </resources>
             </configuration>

@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Writes `APP/THIRD-PARTY.txt` from what an image holds, and fails if a file has no entry or no license text.
 /// Arguments: `LICENSES IMAGE APP RUNTIME`, where the first is the directory of `components.json` and `texts`.
 ///
-/// The libraries come from the SBOM, and everything else from `components.json`; see docs/packaging.md.
+/// The libraries come from the SBOM, and everything else from `components.json`; see packaging.md.
 final class ThirdPartyList {
     private static final String OWN_GROUP = "dev.stationmaster";
 

@@ -1,4 +1,4 @@
-// The gateway workloads, against a cluster of their own. Started by `./bench gateway`; see docs/benchmarks.md.
+// The gateway workloads, against a cluster of their own. Started by `./bench gateway`; see docs/development/benchmarks.md.
 import { parseArgs } from "node:util";
 import { begin } from "./begin.mjs";
 import { depth, search } from "./browse.mjs";

@@ -1,4 +1,4 @@
-// Tries each cell of the table in docs/nats-permissions.md on a running cluster, and looks at what happened.
+// Tries each cell of the table in docs/reference/nats-permissions.md on a running cluster, and looks at what happened.
 //   node permissions.mjs '{"api": "http://127.0.0.1:9000", "ports": [6666, 6676, 6686]}'
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -53,7 +53,7 @@ for (const column of Object.keys(USERS)) {
   connections[column] = await open(loginOf(column)).catch((refusal) => assert.match(refusal.message, /Authorization Violation/));
   connections[column]?.closed().then(() => assert.fail(`the connection of ${column} was ended`));
 }
-const [head, , ...rows] = readFileSync(new URL("../../../../../docs/nats-permissions.md", import.meta.url), "utf8")
+const [head, , ...rows] = readFileSync(new URL("../../../../../docs/reference/nats-permissions.md", import.meta.url), "utf8")
   .split("\n")
   .filter((line) => line.startsWith("|") && !/^\| (MQTT|AMQP|gRPC) /.test(line))
   .map((line) => line.split("|").slice(1, -1).map((cell) => cell.replaceAll("`", "").trim()));

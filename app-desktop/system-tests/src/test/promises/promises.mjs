@@ -1,5 +1,5 @@
 // Runs the promise tests against a running cluster and prints one line of JSON for each promise and client.
-// PromisesTest starts it; see docs/testing.md.
+// PromisesTest starts it; see docs/development/testing.md.
 //   node promises.mjs --ready FILE [--long] [--only REGEX]
 import { spawn, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";

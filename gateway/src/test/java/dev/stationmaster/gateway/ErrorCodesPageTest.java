@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Generates `docs/error-codes.md` from the codes and statuses in the gateway's sources, their meanings in
+/// Generates `error-codes.md` from the codes and statuses in the gateway's sources, their meanings in
 /// `error-codes.txt`, and [JetStreamErrors].
 class ErrorCodesPageTest {
     private static final Pattern CODE = Pattern.compile("(?:\\bKind\\.([A-Z_]+),\\s*)?\"(SM-[A-Z0-9-]+)\"");
@@ -84,7 +84,7 @@ class ErrorCodesPageTest {
             | `err_code` | `code` | `description` |
             | --- | --- | --- |
             %s""".formatted(responses, startup, jetStreamRows());
-        GeneratedPage.assertCurrent("error-codes.md", page);
+        GeneratedPage.assertCurrent("reference/error-codes.md", page);
     }
 
     /// Includes the codes of other modules that the gateway passes on.

@@ -10,7 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// The recorded public API of one interface, as a sorted text file with one fact on each line. A changed type is a
-/// different line, so it fails like a removal. See `docs/api-compatibility.md`.
+/// different line, so it fails like a removal. See `api-compatibility.md`.
 public final class ApiBaseline {
     private static final String RECORD_VARIABLE = "STATIONMASTER_RECORD_API";
 
@@ -35,7 +35,7 @@ public final class ApiBaseline {
                 recorded.stream().filter(line -> !present.contains(line)).toList();
         if (!missing.isEmpty()) {
             throw new AssertionError("Public API recorded in " + file + " was removed or changed"
-                    + " (see docs/api-compatibility.md):\n  " + String.join("\n  ", missing));
+                    + " (see docs/development/api-compatibility.md):\n  " + String.join("\n  ", missing));
         }
         if (recordsAdditions && recorded.addAll(offered)) {
             Files.writeString(file, String.join("\n", recorded) + "\n");

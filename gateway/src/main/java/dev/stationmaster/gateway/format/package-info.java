@@ -1,4 +1,4 @@
-/// Format versions of the files in the gateway's data directory. See `docs/storage-formats.md`.
+/// Format versions of the files in the gateway's data directory. See `storage-formats.md`.
 @NullMarked
 package dev.stationmaster.gateway.format;
 

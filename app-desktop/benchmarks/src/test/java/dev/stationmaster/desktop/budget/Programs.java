@@ -145,7 +145,7 @@ final class Programs {
     double[] installer() throws Exception {
         Path folder = home.resolve("target/installers");
         if (!Files.isDirectory(folder)) {
-            throw new NotMeasuredException("none is built; docs/packaging.md says how");
+            throw new NotMeasuredException("none is built; docs/development/packaging.md says how");
         }
         double bytes = 0;
         try (var files = Files.newDirectoryStream(folder)) {

@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
-/// Measures this broker beside a Mosquitto, both already running. docs/benchmarks.md describes the workloads.
+/// Measures this broker beside a Mosquitto, both already running. benchmarks.md describes the workloads.
 ///
 /// Arguments: `subscribe|fan-out URL MOSQUITTO_URL [COUNT [PAIRS]]`.
 public final class MqttComparison {

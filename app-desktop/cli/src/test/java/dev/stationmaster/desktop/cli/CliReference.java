@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// Renders `docs/cli.md` from the declarations of the commands.
+/// Renders `cli.md` from the declarations of the commands.
 final class CliReference {
     private static final Pattern DEFAULT = Pattern.compile(" \\(default: ([^)]*)\\)");
     /// Quoted commands, options, template placeholders and URLs.

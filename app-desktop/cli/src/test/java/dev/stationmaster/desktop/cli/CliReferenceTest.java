@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class CliReferenceTest {
-    private static final Path PAGE = Checkout.path("docs/cli.md");
+    private static final Path PAGE = Checkout.path("docs/reference/cli.md");
 
     @Test
     void referencePageIsCurrent() throws IOException {
@@ -18,7 +18,7 @@ class CliReferenceTest {
             Files.writeString(PAGE, rendered);
         }
         assertThat(Files.readString(PAGE))
-                .as("docs/cli.md; to update it, run this test with STATIONMASTER_RECORD_API=true")
+                .as("docs/reference/cli.md; to update it, run this test with STATIONMASTER_RECORD_API=true")
                 .isEqualToNormalizingNewlines(rendered);
     }
 

@@ -49,8 +49,9 @@ class HelpTest {
     void everyPageIsIncludedWithTheTargetsOfItsLinksAndRenders() throws Exception {
         FxToolkit.registerPrimaryStage();
         List<HelpLink> links;
-        try (Stream<Path> files = Files.list(Checkout.path("docs/"))) {
-            links = files.map(file -> new HelpLink("docs/" + file.getFileName(), ""))
+        try (Stream<Path> files = Files.walk(Checkout.path("docs/"), 2)) {
+            links = files.map(file -> new HelpLink(
+                            Checkout.root().relativize(file).toString().replace('\\', '/'), ""))
                     .filter(link -> link.path().endsWith("md"))
                     .toList();
         }

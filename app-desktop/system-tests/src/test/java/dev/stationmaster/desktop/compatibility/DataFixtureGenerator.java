@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writes the fixtures of a release. It runs only on request; `docs/storage-formats.md` has the command.
+/// Writes the fixtures of a release. It runs only on request; `storage-formats.md` has the command.
 ///
 /// The killed fixture continues the stopped one, so it holds both checkpointed data and data that is only in the logs.
 @EnabledIfSystemProperty(named = "fixture.release", matches = ".+")

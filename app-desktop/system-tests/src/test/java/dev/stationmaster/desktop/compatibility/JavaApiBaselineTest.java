@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/// The root and `contract` packages keep their signatures; see `docs/api-compatibility.md`.
+/// The root and `contract` packages keep their signatures; see `api-compatibility.md`.
 class JavaApiBaselineTest {
     private static final Pattern API_CLASS =
             Pattern.compile("dev\\.stationmaster\\.(metadata|engine|gateway|desktop)\\.(contract\\..*|[^.]*)");

@@ -1,2 +1,2 @@
-/// Tests that this build keeps the promises of earlier releases. See `docs/storage-formats.md`.
+/// Tests that this build keeps the promises of earlier releases. See `storage-formats.md`.
 package dev.stationmaster.desktop.compatibility;

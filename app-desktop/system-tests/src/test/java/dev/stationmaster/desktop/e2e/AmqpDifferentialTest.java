@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 ///
 /// `STATIONMASTER_AMQP_RUNS`, `STATIONMASTER_AMQP_SEEDS` and `STATIONMASTER_AMQP_WITHOUT` select the scenarios, and
 /// `STATIONMASTER_AMQP_TIMEOUT` and `STATIONMASTER_AMQP_FAILURES` shorten a failing run. `STATIONMASTER_RABBITMQ_URL`
-/// names a running RabbitMQ. See docs/testing.md.
+/// names a running RabbitMQ. See testing.md.
 @NeedsPosix
 @StartsProcesses
 @LongRunOnly

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Cuts the power of a whole `up` cluster in the middle of log writes, each time on what the cut before has left; see
-/// `docs/testing.md`. The long run prints the figures of `docs/performance.md`.
+/// `testing.md`. The long run prints the figures of `performance.md`.
 @NeedsPosix
 @StartsProcesses
 @Timeout(value = 2, unit = TimeUnit.HOURS)

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 
-/// Seeded runs of overlapping faults on a real three-node cluster under load; see `docs/testing.md`. Consecutive runs
+/// Seeded runs of overlapping faults on a real three-node cluster under load; see `testing.md`. Consecutive runs
 /// share a cluster until one fails. `STATIONMASTER_FAULT_FIRST` lists the faults that the runs start with.
 @NeedsPosix
 @StartsProcesses

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/// Reads `docs/http-permissions.md`, and tries its cells on one port.
+/// Reads `http-permissions.md`, and tries its cells on one port.
 final class HttpMatrix {
     private static final Pattern WORD = Pattern.compile("\\$([a-z0-9]+)");
     private static final Map<String, Integer> STATUS =
@@ -58,7 +58,7 @@ final class HttpMatrix {
     HttpMatrix(String port, String url, List<HttpLogin> columns) throws IOException {
         this.url = url;
         this.columns = columns;
-        this.rows = Files.readAllLines(Product.root().resolve("docs/http-permissions.md")).stream()
+        this.rows = Files.readAllLines(Product.root().resolve("docs/reference/http-permissions.md")).stream()
                 .dropWhile(line -> !line.endsWith("port " + port))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))
@@ -83,7 +83,7 @@ final class HttpMatrix {
                 .forEachEntry((path, methods) -> methods.propertyNames()
                         .forEach(method -> routes.add(method.toUpperCase(Locale.ROOT) + " " + path)));
         assertThat(rows.stream().map(Row::call).distinct())
-                .as("rows of docs/http-permissions.md")
+                .as("rows of docs/reference/http-permissions.md")
                 .containsExactlyInAnyOrderElementsOf(routes);
     }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Input past each limit in `docs/limits.md` is refused with the limit and the value, while the command line and the
+/// Input past each limit in `limits.md` is refused with the limit and the value, while the command line and the
 /// node have a heap of 256 MB and the gateway its 128 MB.
 @NeedsPosix
 @StartsProcesses

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Runs the examples of each page in an empty directory; `docs/contributing.md` explains the kinds of code block.
+/// Runs the examples of each page in an empty directory; `contributing.md` explains the kinds of code block.
 ///
 /// Only the ports, the data directory and the name `orders` differ from the page, because the cluster is shared.
 @Timeout(value = 10, unit = TimeUnit.MINUTES)

@@ -24,7 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Compares the names, types and labels of the exporter's metrics with their baseline and `docs/metrics.md`. It needs
+/// Compares the names, types and labels of the exporter's metrics with their baseline and `metrics.md`. It needs
 /// a real node, because many names are derived from the node's monitoring endpoints.
 @NeedsPosix
 @UsesSharedClusters
@@ -92,7 +92,7 @@ class MetricsBaselineTest {
                         .filter(line -> line.startsWith("memphis_")
                                 && !MetricsPage.MIRRORED.matcher(line).matches())
                         .toList());
-        GeneratedPage.assertCurrent("metrics.md", new MetricsPage(baseline, page).text());
+        GeneratedPage.assertCurrent("reference/metrics.md", new MetricsPage(baseline, page).text());
     }
 
     private static String get(HttpClient http, String url) throws IOException, InterruptedException {

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Generates `docs/metrics.md`. Names, types and labels come from the baseline, so that the page does not depend on the
+/// Generates `metrics.md`. Names, types and labels come from the baseline, so that the page does not depend on the
 /// state of the scraped cluster; help texts come from the scrape.
 final class MetricsPage {
     /// Metrics that mirror a field of a node's monitoring port.

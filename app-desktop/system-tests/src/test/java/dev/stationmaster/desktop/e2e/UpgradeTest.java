@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/// Upgrades a three-node cluster of an earlier release to this build; see `docs/testing.md`.
+/// Upgrades a three-node cluster of an earlier release to this build; see `testing.md`.
 @LongRunOnly
 @NeedsPosix
 @StartsProcesses

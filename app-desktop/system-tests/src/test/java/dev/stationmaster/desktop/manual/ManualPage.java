@@ -29,7 +29,7 @@ public record ManualPage(Path file, Node document) {
 
     /// The README first, then the changelog and the pages in `docs`.
     public static List<ManualPage> all() throws IOException {
-        try (Stream<Path> pages = Files.list(ROOT.resolve("docs"))) {
+        try (Stream<Path> pages = Files.walk(ROOT.resolve("docs"), 2)) {
             return Stream.concat(
                             Stream.of(ROOT.resolve("README.md"), ROOT.resolve("CHANGELOG.md")),
                             pages.filter(file -> file.toString().endsWith(".md"))

@@ -109,10 +109,9 @@ class ManualReferencesTest {
             if (text.contains(".md") && !source.getFileName().toString().startsWith("Manual")) {
                 matches(PAGE_REFERENCE, text)
                         .map(reference -> reference.replaceAll("^(\\.\\./)+", ""))
-                        .filter(reference -> problemInLink(ROOT.resolve("README.md"), reference)
-                                        .isPresent()
-                                && problemInLink(ROOT.resolve("docs/cli.md"), reference)
-                                        .isPresent())
+                        .filter(reference -> pages.stream()
+                                .allMatch(page ->
+                                        problemInLink(page.file(), reference).isPresent()))
                         .forEach(reference -> problems.add(ROOT.relativize(source) + ": " + reference));
             }
         }

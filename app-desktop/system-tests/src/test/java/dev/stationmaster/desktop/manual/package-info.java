@@ -1,2 +1,2 @@
-/// Checks the README and the pages in `docs` against the product. See `docs/contributing.md`.
+/// Checks the README and the pages in `docs` against the product. See `contributing.md`.
 package dev.stationmaster.desktop.manual;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/// Makes a consumer group a queue (docs/architecture.md#queues). The limits apply to waiting messages only. It is
+/// Makes a consumer group a queue (architecture.md#queues). The limits apply to waiting messages only. It is
 /// stored in the consumer's metadata, and only the leader reads it. Numbers are [#NO_LIMIT] if they are not set.
 ///
 /// @param bytesMax of the payloads

@@ -387,7 +387,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     }
 
     /// Whether this delivery may only be sent once its record is applied: it is the last one allowed, or
-    /// its order requires that (docs/architecture.md#consumers).
+    /// its order requires that (architecture.md#consumers).
     final boolean needsRecordFirst(long sequence) {
         boolean isLast = recorder.isReplicated()
                 && config.maxDeliver() > 0

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Delivers one message of each key at a time (docs/architecture.md#order-by-key). It reads ahead and sorts the
+/// Delivers one message of each key at a time (architecture.md#order-by-key). It reads ahead and sorts the
 /// unsettled messages into [KeyLanes]. Only the head of a lane is delivered, and [KeyReleases] says when the next one
 /// follows. Nothing here is replicated: a new leader builds the lanes from the pending messages. Confined to the group
 /// loop.

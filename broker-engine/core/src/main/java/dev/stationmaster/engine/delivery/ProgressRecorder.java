@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Sends a consumer's progress to the replicas: soon when something was settled, later when only deliveries moved, at
-/// once when somebody waits for it, and merged while earlier records are under way (docs/architecture.md#consumers). A
+/// once when somebody waits for it, and merged while earlier records are under way (architecture.md#consumers). A
 /// consumer that
 /// lives on the leader only records nothing. Confined to the group loop.
 ///

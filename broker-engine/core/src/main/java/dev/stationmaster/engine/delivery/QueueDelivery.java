@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Delivers a consumer group that has a [QueuePolicy] (docs/architecture.md#queues): pushes to its subscribers, and
+/// Delivers a consumer group that has a [QueuePolicy] (architecture.md#queues): pushes to its subscribers, and
 /// also serves pulls. Confined to the group loop.
 public final class QueueDelivery extends PullDelivery {
     /// How long a new leader waits for subscribers to report what they hold.

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Spreads the leaderships of groups over the nodes while this node leads the meta group
-/// (docs/architecture.md#raft-groups): one at a time,
+/// (architecture.md#raft-groups): one at a time,
 /// and only to nodes that have been there for a minute. Confined to the thread of its duty.
 public final class LeaderBalancer {
     private static final Logger log = LoggerFactory.getLogger(LeaderBalancer.class);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// Changes of names: each drives its procedure over the meta group and the data groups to the end
-/// (docs/architecture.md#raft-groups).
+/// (architecture.md#raft-groups).
 /// While a group elects a leader, changes of streams wait up to 4.5 s and those of stations up to 15 s. Thread-safe.
 /// Futures complete in that time, never exceptionally, on a thread that must not be blocked.
 public interface MetaClient {

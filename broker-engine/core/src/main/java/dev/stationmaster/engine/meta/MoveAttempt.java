@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// One attempt to bring a move from its recorded phase to its end (docs/architecture.md#moving-a-stream). It ends at
+/// One attempt to bring a move from its recorded phase to its end (architecture.md#moving-a-stream). It ends at
 /// the first failure; the next attempt, on any node, finds in the groups how far this one came. The steps run one after
 /// the other, on the threads that complete them.
 final class MoveAttempt {

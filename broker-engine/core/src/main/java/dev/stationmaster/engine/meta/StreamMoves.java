@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/// Starts and lists moves of streams between Raft groups (docs/architecture.md#moving-a-stream). A call returns once
+/// Starts and lists moves of streams between Raft groups (architecture.md#moving-a-stream). A call returns once
 /// the meta group has recorded the moves; its leader carries them out. Every call may be repeated, on any node.
 ///
 /// Thread-safe. Futures never complete exceptionally, and complete on a thread that must not be blocked.

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A data group's side of moves, as their source or target (docs/architecture.md#moving-a-stream). Part of the
+/// A data group's side of moves, as their source or target (architecture.md#moving-a-stream). Part of the
 /// replicated state; confined to the group loop.
 final class GroupMoves {
     static final Outcome MOVING = new Outcome.Refused(JetStreamErrors.STREAM_IS_MOVING);

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /// Enters each message that leaves a backlog unacknowledged in its consumer's [ConsumerLedger]
-/// (docs/architecture.md#the-ledger). Part of apply; confined to the group loop.
+/// (architecture.md#the-ledger). Part of apply; confined to the group loop.
 final class StreamLedgers implements RemovalObserver {
     private final StreamState stream;
     private final ConsumerTable consumers;

@@ -1,4 +1,4 @@
-/// Changes the number of nodes of a running cluster (docs/architecture.md#scaling).
+/// Changes the number of nodes of a running cluster (architecture.md#scaling).
 @NullMarked
 package dev.stationmaster.engine.scaling;
 

@@ -30,11 +30,11 @@ class PermissionTableTest {
         for (Path file : Checkout.mainSources("broker-engine")) {
             OWN_REQUEST.matcher(Files.readString(file)).results().forEach(found -> requests.add(found.group(1)));
         }
-        String table = Files.readString(Checkout.path("docs/nats-permissions.md"));
+        String table = Files.readString(Checkout.path("docs/reference/nats-permissions.md"));
         assertThat(requests)
                 .contains("$memphis_pm_acks", "$SM.API.CLUSTER")
                 .filteredOn(request -> !table.contains("\n| `" + request))
-                .as("requests without a row in docs/nats-permissions.md")
+                .as("requests without a row in docs/reference/nats-permissions.md")
                 .isEmpty();
     }
 }

@@ -1,7 +1,7 @@
-/// The link between nodes (docs/architecture.md#between-nodes): core messages and interest on one connection, batches,
+/// The link between nodes (architecture.md#between-nodes): core messages and interest on one connection, batches,
 /// requests and leader
 /// hints on the other, each dialled by the node that sends. Who the others are says [Membership]: the fixed members of
-/// a supervised cluster, or whom the routes of bare brokers lead to (docs/architecture.md#bare-brokers). Threads: one
+/// a supervised cluster, or whom the routes of bare brokers lead to (architecture.md#bare-brokers). Threads: one
 /// event loop of its own. May
 /// use Netty, `router`, `partition`.
 @NullMarked

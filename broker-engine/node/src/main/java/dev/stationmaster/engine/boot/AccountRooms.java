@@ -64,7 +64,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The streams of one account: groups of its own, in a folder of its own, and the API of their names, behind the
-/// router that all accounts share (docs/architecture.md#bare-brokers). A node's first account has these rooms too.
+/// router that all accounts share (architecture.md#bare-brokers). A node's first account has these rooms too.
 final class AccountRooms implements AutoCloseable {
     private final NodeConfig config;
     private final Home home;

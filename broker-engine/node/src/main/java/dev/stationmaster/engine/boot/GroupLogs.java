@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A node's logs: groups of several by Raft, groups of one in files of the node (docs/architecture.md#local-log). A
+/// A node's logs: groups of several by Raft, groups of one in files of the node (architecture.md#local-log). A
 /// cluster's meta group is
 /// by
 /// Raft from its first node on, since it grows with the cluster; and a group stays with the log that it began with.

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Tries each cell of the MQTT, AMQP and gRPC rows in docs/nats-permissions.md, and looks at what the station holds.
+/// Tries each cell of the MQTT, AMQP and gRPC rows in nats-permissions.md, and looks at what the station holds.
 @IntegrationTest
 class ProtocolPermissionsTest {
     private static final List<String> USERS =
@@ -51,7 +51,7 @@ class ProtocolPermissionsTest {
     }
 
     static Stream<List<String>> rows() throws IOException {
-        return Files.readAllLines(Checkout.path("docs/nats-permissions.md")).stream()
+        return Files.readAllLines(Checkout.path("docs/reference/nats-permissions.md")).stream()
                 .filter(line -> line.matches("\\| (MQTT|AMQP|gRPC) .*"))
                 .map(line -> Arrays.stream(line.split("\\|", -1))
                         .map(String::strip)

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Runs both simulations with groups that are ordered by key (docs/testing.md), and proves their checker.
+/// Runs both simulations with groups that are ordered by key (testing.md), and proves their checker.
 @IntegrationTest
 class KeyOrderSimulationTest {
     private static final int SEEDS_PER_DEFECT = 20;

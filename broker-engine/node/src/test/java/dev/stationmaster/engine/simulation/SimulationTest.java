@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Runs the deterministic simulation (docs/testing.md) and proves its checker.
+/// Runs the deterministic simulation (testing.md) and proves its checker.
 @IntegrationTest
 class SimulationTest {
     private static final int SEEDS_PER_TEST = 100;

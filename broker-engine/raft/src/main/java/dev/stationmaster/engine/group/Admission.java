@@ -8,7 +8,7 @@ import dev.stationmaster.engine.replication.Payloads;
 import java.nio.ByteBuffer;
 import java.util.function.Predicate;
 
-/// What a leader lets into the log while its group is short of disk space or heap (docs/architecture.md#storage):
+/// What a leader lets into the log while its group is short of disk space or heap (architecture.md#storage):
 /// acknowledgements,
 /// deletes
 /// and purges go on. A command that would store a message is replaced by one of two bytes that apply refuses on every

@@ -7,7 +7,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /// The one thread of a node that waits for disks: flushes partition files and writes checkpoints
-/// (docs/architecture.md#threads). Each
+/// (architecture.md#threads). Each
 /// group has at most one task here.
 final class Checkpointer implements AutoCloseable {
     private static final Duration CLOSE_MAX = Duration.ofSeconds(1);

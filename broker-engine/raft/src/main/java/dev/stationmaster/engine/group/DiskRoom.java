@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Which nodes have too little room on their disks, as they tell each other, and so which groups take messages
-/// (docs/architecture.md#storage). Thread-safe.
+/// (architecture.md#storage). Thread-safe.
 final class DiskRoom {
     private final Set<Integer> full = ConcurrentHashMap.newKeySet();
 

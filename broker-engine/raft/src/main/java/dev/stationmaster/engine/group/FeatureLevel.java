@@ -13,7 +13,7 @@ public final class FeatureLevel {
     /// The level of releases that do not report one.
     public static final int BASE = 1;
 
-    /// The highest level of this program. docs/storage-formats.md lists what each level adds.
+    /// The highest level of this program. storage-formats.md lists what each level adds.
     public static final int SUPPORTED = 6;
 
     private final AtomicInteger current = new AtomicInteger(BASE);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checkpoints of one group (docs/architecture.md#storage): the image is captured on the loop between two entries,
+/// Checkpoints of one group (architecture.md#storage): the image is captured on the loop between two entries,
 /// files are flushed
 /// and the checkpoint written by the [Checkpointer], then old Raft log is let go. Confined to the group loop except
 /// for [#durable].

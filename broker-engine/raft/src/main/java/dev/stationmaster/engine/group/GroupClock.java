@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Group time as the leader stamps it (docs/architecture.md#entries-and-group-time). It follows the [ClusterClock]
+/// Group time as the leader stamps it (architecture.md#entries-and-group-time). It follows the [ClusterClock]
 /// forward at once. When it is slightly ahead it runs 1 % slower, and when it is far ahead it is set back. Without an
 /// agreed time it follows the monotonic clock. Thread-safe.
 final class GroupClock {

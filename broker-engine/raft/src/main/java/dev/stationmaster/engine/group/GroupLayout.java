@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/// Which Raft groups a cluster has and who is in them (docs/architecture.md#raft-groups). A stable cluster has one meta
+/// Which Raft groups a cluster has and who is in them (architecture.md#raft-groups). A stable cluster has one meta
 /// group on all nodes, one group of one for each node, with three nodes or more one group of three for each node and
 /// its two successors, and with five nodes one of all. [Topology#layout] gives the states in between. Immutable.
 public final class GroupLayout {

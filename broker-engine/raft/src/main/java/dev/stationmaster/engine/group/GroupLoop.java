@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A Raft group's replica on this node (docs/architecture.md#threads): applies entries, runs the leader's side and
+/// A Raft group's replica on this node (architecture.md#threads): applies entries, runs the leader's side and
 /// captures checkpoints, all on one [EventLoop]. Ratis's threads only enqueue work, bounded by [LoopQueue].
 ///
 /// States: opening (restored, nothing handed over yet) → running ⇄ leading → stopped. A broken machine, an unknown

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Group time as replicated state (docs/architecture.md#entries-and-group-time). Decides whether a jump of the leader's
+/// Group time as replicated state (architecture.md#entries-and-group-time). Decides whether a jump of the leader's
 /// clock is time that has passed, as in a suspend, or a [TimeCorrection]. Part of apply, so its rules and constants
 /// belong to version 2 of the [EntryHeader]. Confined to the group loop.
 final class GroupTime {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// The lease under which a leader serves reads and deliveries (docs/architecture.md#consumers): a confirmation of its
+/// The lease under which a leader serves reads and deliveries (architecture.md#consumers): a confirmation of its
 /// leadership that began less than 50 ms ago has succeeded. Asked for only when needed. A confirmation that takes
 /// longer gives no lease, but still serves the callers that were waiting when it began (Raft's ReadIndex). Confined to
 /// the group loop.

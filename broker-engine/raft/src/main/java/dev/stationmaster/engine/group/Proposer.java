@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
-/// Group commit (docs/architecture.md#entries-and-group-time): takes what has gathered from all origins into one entry,
+/// Group commit (architecture.md#entries-and-group-time): takes what has gathered from all origins into one entry,
 /// at once when nothing is under
 /// way, more while a flush is. Its one thread keeps the order of submission. Thread-safe.
 ///

@@ -3,7 +3,7 @@ package dev.stationmaster.engine.group;
 import java.util.List;
 import java.util.Locale;
 
-/// The phases of a change of a cluster's size (docs/architecture.md#scaling), in their order. Their names are stored.
+/// The phases of a change of a cluster's size (architecture.md#scaling), in their order. Their names are stored.
 public enum ScalePhase {
     /// A new node that has not heard from the cluster yet. Never stored in the meta group.
     WAITING,

@@ -5,7 +5,7 @@ import dev.stationmaster.engine.replication.Payloads;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// Numbered bundle of commands of one origin session to one group (docs/architecture.md#origins). Commands and payloads
+/// Numbered bundle of commands of one origin session to one group (architecture.md#origins). Commands and payloads
 /// are apart:
 /// `commands` is a run of `commandLength:u32 | payloadLength:u32 | command`, `payloads` the payloads in the same order.
 /// The bytes are not changed after construction.

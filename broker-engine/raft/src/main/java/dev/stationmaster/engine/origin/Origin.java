@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This node as a sender of commands to one group (docs/architecture.md#origins): gathers commands into numbered
+/// This node as a sender of commands to one group (architecture.md#origins): gathers commands into numbered
 /// batches, sends them in
 /// order to whoever leads, resends what is unanswered, and answers every command within 4.5 s.
 ///

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What a group remembers of its origins (docs/architecture.md#origins): each one's session, the last batch applied and
+/// What a group remembers of its origins (architecture.md#origins): each one's session, the last batch applied and
 /// the outcomes of
 /// those not acknowledged yet. Part of the replicated state; confined to the group loop.
 ///

@@ -1,4 +1,4 @@
-/// Numbered batches at both ends (docs/architecture.md#origins): a node sends what it has for a group until it is
+/// Numbered batches at both ends (architecture.md#origins): a node sends what it has for a group until it is
 /// answered, and the
 /// group
 /// takes each batch once. Knows no streams: a command is bytes here.

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Cuts a message that no log entry can hold into begin, parts and commit
-/// (docs/architecture.md#entries-and-group-time).
+/// (architecture.md#entries-and-group-time).
 public final class LargeMessage {
     /// Headers and payload of a message that travels whole.
     public static final int WHOLE_BYTES_MAX = 512 * 1024;

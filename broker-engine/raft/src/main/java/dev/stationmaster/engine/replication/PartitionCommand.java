@@ -147,7 +147,7 @@ public sealed interface PartitionCommand {
     record UploadCommitCopy(long streamId, long uploadId, OriginCopy copy, HeaderRules rules)
             implements PartitionCommand {}
 
-    /// One step of a move (docs/architecture.md#moving-a-stream). Repeatable. From feature level 3, like the next
+    /// One step of a move (architecture.md#moving-a-stream). Repeatable. From feature level 3, like the next
     /// three.
     ///
     /// @param epoch identifies the move; a later move of the stream has a higher one

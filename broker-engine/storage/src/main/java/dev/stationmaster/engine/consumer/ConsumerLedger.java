@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /// Counts how the messages that were offered to one consumer have left its backlog
-/// (docs/architecture.md#the-ledger). Replicated state; confined to the group loop.
+/// (architecture.md#the-ledger). Replicated state; confined to the group loop.
 public final class ConsumerLedger {
     public static final int FEATURE_LEVEL = 6;
 

@@ -2,7 +2,7 @@ package dev.stationmaster.engine.consumer;
 
 import java.util.List;
 
-/// What a consumer's leader did since its last record, merged (docs/architecture.md#consumers). Applying it twice, or
+/// What a consumer's leader did since its last record, merged (architecture.md#consumers). Applying it twice, or
 /// after a later one,
 /// changes nothing.
 ///
