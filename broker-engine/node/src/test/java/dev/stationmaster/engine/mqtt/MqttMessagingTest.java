@@ -181,6 +181,29 @@ class MqttMessagingTest extends MqttClusterSupport {
     }
 
     @Test
+    void aScheduleThatIsOlderThanTheStationOfItsTopicReachesNewSubscribers() throws Exception {
+        MqttProperties repeating = new MqttProperties();
+        repeating.add(new MqttProperties.UserProperty("Nats-Schedule", "@every 1s"));
+        assertThat(connect(v5("")).publish(message("blinds/set", "down", 1).properties(repeating)))
+                .isZero();
+        try {
+            cluster.createStation("blinds", 1);
+            MqttTestClient clean = connect(v5(""));
+            MqttTestClient persistent = connect(v5("blinds").properties(numbers(PropertyIds.SESSION_EXPIRY, 600)));
+            MqttTestClient member = connect(v5(""));
+            clean.subscribe("blinds/set", 1);
+            persistent.subscribe("blinds/set", 1);
+            member.subscribe("$share/motors/blinds/#", 1);
+
+            for (MqttTestClient client : List.of(clean, persistent, member)) {
+                assertThat(client.take(1)).containsExactly("down");
+            }
+        } finally {
+            cluster.nats().jetStreamManagement().purgeStream("mqtt$1");
+        }
+    }
+
+    @Test
     void anIdThatWasNotValidUtf8IsRefusedInsteadOfMatchingAnother() throws Exception {
         MqttTestClient client = connect(v5(""));
         MqttProperties sent = new MqttProperties();

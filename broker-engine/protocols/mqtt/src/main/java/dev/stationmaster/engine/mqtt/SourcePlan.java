@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// The groups and listeners that a session's filters need, by the stations that exist now.
 ///
 /// A filter concerns the stations that its first level matches. It also concerns the default station while its first
-/// level can match something else, and from then on, because a backlog may be there.
+/// level can match something else, and from then on, because a backlog may be there. So does a filter of a station that
+/// is newer than the default one, where schedules for its topics may be pending.
 final class SourcePlan {
     private final StationClient client;
     private final Predicate<Key> exists;
@@ -83,7 +84,7 @@ final class SourcePlan {
             if (station.name().equals(TopicAddress.DEFAULT_STATION)) {
                 continue;
             }
-            namedLevels += levels.contains(station.name()) ? 1 : 0;
+            namedLevels += levels.contains(station.name()) && !isNewerThanDefault(station) ? 1 : 0;
             Source source = named(station, filters.cover(station.name()), null);
             if (!source.keys().isEmpty() && allowsFilters(station)) {
                 needed.add(source);
@@ -209,7 +210,7 @@ final class SourcePlan {
             }
         }
         defaultSource(Set.of(filter.pattern()), share)
-                .filter(source -> named.isEmpty() || exists.test(source.key()))
+                .filter(source -> named.map(this::isNewerThanDefault).orElse(true) || exists.test(source.key()))
                 .filter(_ -> mayReceive(client, filter, TopicAddress.DEFAULT_STATION))
                 .ifPresent(needed::add);
         return needed;
@@ -217,6 +218,10 @@ final class SourcePlan {
 
     private boolean allowsFilters(Station station) {
         return !station.isAckBased() && client.topics().mayReadSomeIn(station.name());
+    }
+
+    private boolean isNewerThanDefault(Station station) {
+        return defaultStation().filter(older -> older.id() < station.id()).isPresent();
     }
 
     private Optional<Station> defaultStation() {
