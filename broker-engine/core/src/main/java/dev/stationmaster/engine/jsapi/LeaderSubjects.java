@@ -23,6 +23,9 @@ public final class LeaderSubjects {
     /// A [ReadRequest]; the response is a [ReadPage].
     public static final String READ = PREFIX + "READ.";
 
+    /// Of the sequences in `{"consumer","seqs"}`, responds with those that the consumer has not settled: `{"seqs"}`.
+    public static final String UNSETTLED = PREFIX + "UNSETTLED.";
+
     /// A [QueueRequest].
     public static final String QUEUE = PREFIX + "QUEUE.";
 

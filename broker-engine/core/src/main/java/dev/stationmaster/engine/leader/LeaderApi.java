@@ -53,6 +53,7 @@ final class LeaderApi {
             LeaderSubjects.CREATED,
             LeaderSubjects.UPDATED,
             LeaderSubjects.READ,
+            LeaderSubjects.UNSETTLED,
             LeaderSubjects.QUEUE,
             LeaderSubjects.GIVEN_UP);
 
@@ -281,6 +282,8 @@ final class LeaderApi {
                                     to));
         } else if (subject.startsWith(LeaderSubjects.READ)) {
             read(subject.substring(LeaderSubjects.READ.length()), message);
+        } else if (subject.startsWith(LeaderSubjects.UNSETTLED)) {
+            unsettled(subject.substring(LeaderSubjects.UNSETTLED.length()), message);
         } else if (subject.startsWith(LeaderSubjects.GIVEN_UP)) {
             givenUp(subject.substring(LeaderSubjects.GIVEN_UP.length()), message);
         }
@@ -306,6 +309,19 @@ final class LeaderApi {
         } else {
             stream.guard(() -> stream.read(ReadRequest.parse(message.payload()), message.reply()));
         }
+    }
+
+    /// A consumer that is missing or restarting counts as having settled nothing.
+    private void unsettled(String name, Message message) {
+        RequestBody body = RequestBody.parse(message.payload());
+        StreamDelivery stream = leader.stream(name);
+        ConsumerDelivery consumer = stream == null ? null : stream.consumer(body.string("consumer"));
+        ObjectNode response = JsonNodeFactory.instance.objectNode();
+        ArrayNode unsettled = response.putArray("seqs");
+        body.numbers("seqs").stream()
+                .filter(sequence -> consumer == null || !consumer.state().isSettled(sequence))
+                .forEach(unsettled::add);
+        answers.send(message.reply(), response);
     }
 
     private void list(Message message) {

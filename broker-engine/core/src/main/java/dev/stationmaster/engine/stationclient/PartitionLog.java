@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.jsapi.LeaderSubjects;
 import dev.stationmaster.engine.jsapi.ReadPage;
 import dev.stationmaster.engine.jsapi.ReadRequest;
 import dev.stationmaster.engine.jsapi.RequestBody;
@@ -11,7 +12,9 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Direct access to one partition of a station, for a protocol's own housekeeping. It checks no rights. Thread-safe;
 /// the methods block, and fail with a [StationException].
@@ -60,17 +63,20 @@ public final class PartitionLog {
 
     /// The sequence up to which the group has settled everything.
     public long ackFloor(String group) {
-        return sequenceOf(group, "ack_floor");
-    }
-
-    /// The highest sequence that the group has delivered.
-    public long lastDelivered(String group) {
-        return sequenceOf(group, "delivered");
-    }
-
-    private long sequenceOf(String group, String position) {
         RequestBody info = call("CONSUMER.INFO." + partition.name() + "." + PartitionNames.internal(group), "");
-        return part(info, position).number("stream_seq", 0);
+        return part(info, "ack_floor").number("stream_seq", 0);
+    }
+
+    /// Those of this partition's messages that the group has not settled. It needs feature level 6.
+    public List<StationMessage> unsettled(String group, List<StationMessage> messages) {
+        ObjectNode request = JsonNodeFactory.instance.objectNode().put("consumer", PartitionNames.internal(group));
+        ArrayNode sequences = request.putArray("seqs");
+        messages.forEach(message -> sequences.add(message.sequence()));
+        Set<Long> unsettled = Set.copyOf(request(LeaderSubjects.UNSETTLED + partition.name(), request.toString())
+                .numbers("seqs"));
+        return messages.stream()
+                .filter(message -> unsettled.contains(message.sequence()))
+                .toList();
     }
 
     public Page read(long afterSequence, Collection<KeyFilter> filters) {
@@ -96,8 +102,12 @@ public final class PartitionLog {
     }
 
     private RequestBody call(String api, String body) {
+        return request("$JS.API." + api, body);
+    }
+
+    private RequestBody request(String subject, String body) {
         RequestBody response = RequestBody.parse(BlockingCalls.await(backend.inquiries()
-                .askAgain(partition.group(), "$JS.API." + api, body.getBytes(StandardCharsets.UTF_8), TIMEOUT)));
+                .askAgain(partition.group(), subject, body.getBytes(StandardCharsets.UTF_8), TIMEOUT)));
         RequestBody error = response.object("error");
         if (error != null) {
             throw new StationException(

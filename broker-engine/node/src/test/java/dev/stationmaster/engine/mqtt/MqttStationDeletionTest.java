@@ -12,6 +12,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.grpc.GrpcStationClient;
 import dev.stationmaster.engine.stationclient.RecordTable;
+import dev.stationmaster.engine.stationclient.StationAdministration;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import dev.stationmaster.testing.IntegrationTest;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
@@ -283,18 +284,27 @@ class MqttStationDeletionTest extends MqttClusterSupport {
         MqttTestClient worker = connect(2, v5("tasks").properties(numbers(SESSION_EXPIRY, 600)));
         worker.subscribe("$share/g/tasks/+", 1);
         MqttTestClient control = connect(3, v5(""));
-        control.publish("tasks/a", "unacknowledged");
+        control.publish("tasks/a", "oldest");
         worker.receive();
         flood("tasks/a", MqttLimits.SESSION_SAVED_MESSAGES);
         worker.take(MqttLimits.SESSION_SAVED_MESSAGES);
+        control.publish("tasks/a", "unacknowledged");
+        worker.receive();
         worker.disconnect();
         control.publish("tasks/a", "undelivered");
+        StationAdministration admin =
+                cluster.services(1).openDetached("", "test", "test").admin();
+        String group = SourcePlan.groupOnStation(new TopicFilter("g", "tasks/+"));
+        eventually()
+                .until(
+                        () -> admin.describeGroup("tasks", group).join().orElseThrow(),
+                        info -> info.unacknowledged() + info.undelivered() == 3);
 
         delete("tasks");
+        control.publish("tasks/a", "later");
 
-        assertThat(connect(2, v5("tasks").cleanSession(false)).take(MqttLimits.SESSION_SAVED_MESSAGES))
-                .startsWith("unacknowledged")
-                .endsWith("undelivered");
+        assertThat(connect(2, v5("tasks").cleanSession(false)).take(4))
+                .containsExactly("oldest", "unacknowledged", "undelivered", "later");
     }
 
     @Test

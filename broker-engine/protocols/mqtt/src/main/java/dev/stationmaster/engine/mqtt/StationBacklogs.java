@@ -19,13 +19,12 @@ import dev.stationmaster.engine.stationclient.TopicRights;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -55,6 +54,7 @@ final class StationBacklogs {
     ///
     /// @param share the shared filter; `""` for the session's own subscriptions
     /// @param isNew whether a missing group would start at the station's first message
+    /// @param due selects from the messages after the group's ack floor
     private record Backlog(
             String name,
             String sessionId,
@@ -62,7 +62,7 @@ final class StationBacklogs {
             String group,
             boolean isNew,
             Set<KeyFilter> keys,
-            Predicate<StationMessage> isDue,
+            BiFunction<PartitionLog, List<StationMessage>, List<StationMessage>> due,
             Duration ttl) {}
 
     StationBacklogs(StationServices stations, BacklogSaver saver, Station station, long deadlineNanos) {
@@ -194,7 +194,7 @@ final class StationBacklogs {
                 name,
                 !session.stations().containsKey(station.id()),
                 keys,
-                isDue,
+                (_, messages) -> messages.stream().filter(isDue).toList(),
                 Duration.ZERO);
         Copier copier = new Copier(
                 backlog, () -> isConnected(session) || !filters.hasOlderThan(station) || saveOlder(name, session));
@@ -239,7 +239,6 @@ final class StationBacklogs {
         if (member.kind() != ShareMember.Kind.OFFLINE) {
             awaitAcknowledged(group);
         }
-        ShareSelection selection = new ShareSelection(group);
         Backlog backlog = new Backlog(
                 member.name(),
                 member.sessionId(),
@@ -247,10 +246,10 @@ final class StationBacklogs {
                 group,
                 isAnyOlder(members, station),
                 Set.of(filter.keysAfterFirstLevel()),
-                selection::takes,
+                (log, messages) -> log.unsettled(group, messages),
                 member.kind() == ShareMember.Kind.CLEAN ? CLEAN_SESSION_TTL : Duration.ZERO);
         Copier copier = new Copier(backlog, () -> true);
-        boolean isComplete = partitions.stream().allMatch(copier::tryCopy) && !selection.hasSkipped;
+        boolean isComplete = partitions.stream().allMatch(copier::tryCopy);
         if (member.kind() != ShareMember.Kind.CLEAN && copier.discardIfEnded()) {
             return members.size() == 1 || saveShare(filter, members.subList(1, members.size()));
         }
@@ -296,34 +295,6 @@ final class StationBacklogs {
         }
     }
 
-    /// Keeps room for a shared group's undelivered messages. Those between its ack floor and its last delivery may
-    /// be settled already, and the group does not say which, so they get only the rest of the limit.
-    private final class ShareSelection {
-        /// By partition.
-        private final Map<Integer, Long> lastDelivered = new HashMap<>();
-
-        private long roomForDelivered;
-        private boolean hasSkipped;
-
-        ShareSelection(String group) {
-            await(node.admin().describeGroup(station.name(), group)).ifPresent(info -> {
-                roomForDelivered =
-                        Math.max(info.unacknowledged(), MqttLimits.SESSION_SAVED_MESSAGES - info.undelivered());
-                partitions.forEach(log -> lastDelivered.put(log.number(), log.lastDelivered(group)));
-            });
-        }
-
-        /// Call it once for each message, oldest first.
-        boolean takes(StationMessage message) {
-            if (message.sequence() > lastDelivered.getOrDefault(message.partition(), 0L)) {
-                return true;
-            }
-            roomForDelivered--;
-            hasSkipped |= roomForDelivered < 0;
-            return roomForDelivered >= 0;
-        }
-    }
-
     /// Writes the copies of one backlog, oldest first, until a limit is reached.
     private final class Copier {
         private final Backlog backlog;
@@ -343,8 +314,7 @@ final class StationBacklogs {
             while (through >= 0) {
                 requireTime();
                 PartitionLog.Page page = log.read(through, backlog.keys());
-                List<StationMessage> due =
-                        page.messages().stream().filter(backlog.isDue()).toList();
+                List<StationMessage> due = backlog.due().apply(log, page.messages());
                 if (!due.isEmpty() && !tryWrite(due)) {
                     return false;
                 }
