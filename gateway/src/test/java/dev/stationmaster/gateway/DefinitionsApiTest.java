@@ -25,6 +25,25 @@ class DefinitionsApiTest {
     }
 
     @Test
+    void anExportWithoutALeaderNamesTheStationsWhoseGroupsAreUnknown() throws IOException {
+        try (RunningGateway gateway = new RunningGateway()) {
+            gateway.brokers.station("orders", 2);
+            gateway.brokers.station("refunds", 1);
+            String url = gateway.api() + "/api/console/definitions";
+            String[] login = {"Authorization", "Bearer " + gateway.adminToken()};
+            assertThat(RunningGateway.get(url, login).body()).contains("orders", "\"groupsUnknownIn\":null");
+
+            gateway.brokers.failsStatistics = true;
+            String export = RunningGateway.get(url, login).body();
+
+            assertThat(export).contains("\"partitions\":2", "\"groupsUnknownIn\":[\"orders\",\"refunds\"]");
+            assertThat(RunningGateway.post(url, "{\"dryRun\":true,\"definitions\":" + export + "}", login)
+                            .body())
+                    .contains("may lack the order and retry settings of groups in orders, refunds");
+        }
+    }
+
+    @Test
     void theExportOfAUserWhoSignedUpWithAnEmailAddressCanBeApplied() throws IOException {
         try (RunningGateway gateway = new RunningGateway()) {
             gateway.metadata.users().create(User.create("ann@example.com", User.UserType.MANAGEMENT, ""));

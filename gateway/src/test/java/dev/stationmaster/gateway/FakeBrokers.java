@@ -105,6 +105,9 @@ public final class FakeBrokers implements Brokers {
     /// Requests for the list of all stations time out, as on an overloaded node. Lookups by name still succeed.
     volatile boolean stationListTimesOut;
 
+    /// Requests for statistics time out, as while a Raft group has no leader.
+    volatile boolean failsStatistics;
+
     /// How many more requests to resend dead letters succeed before the broker is unavailable for them.
     final AtomicInteger resendsBeforeOutage = new AtomicInteger(Integer.MAX_VALUE);
     /// IDs of the dead letters that were resent.
@@ -321,7 +324,12 @@ public final class FakeBrokers implements Brokers {
                     new MqttSessionRequests.Deleted(body.path("clientId").asString(), 0L, false);
                 case ExchangeRequests.GRAPH -> NO_EXCHANGES;
                 case ExchangeRequests.ROUTE, ExchangeRequests.SEND -> new ExchangeRoute(NO_EXCHANGES, 0, "", List.of());
-                case "$SM.API.GROUP.STATS.r1-1" -> statsReply();
+                case "$SM.API.GROUP.STATS.r1-1" -> {
+                    if (failsStatistics) {
+                        throw new BrokerException(Kind.TIMEOUT, "nats: timeout");
+                    }
+                    yield statsReply();
+                }
                 case "$SM.API.STATION.CREATE" -> {
                     int partitions = body.path("partitions_number").asInt();
                     if (partitions < 1 || partitions > 100) {

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /// What a cluster stores, without messages and secrets: the content of a definitions file. A
 /// field that is null keeps its current value, or gets the default.
+///
+/// @param groupsUnknownIn the stations whose groups an export lacks, because a partition had no leader
 public record ClusterDefinitions(
         @Nullable Integer formatVersion,
         @Nullable List<StationDefinition> stations,
@@ -22,7 +24,8 @@ public record ClusterDefinitions(
         @Nullable List<ExchangeDefinition> exchanges,
         @Nullable List<QueueDefinition> queues,
         @Nullable List<BindingDefinition> bindings,
-        @Nullable List<GroupDefinition> groups) {
+        @Nullable List<GroupDefinition> groups,
+        @Nullable List<String> groupsUnknownIn) {
     /// Of definitions that have only stations, schemas and users.
     public static final int FORMAT_VERSION = 1;
 
@@ -59,6 +62,7 @@ public record ClusterDefinitions(
                 exchanges,
                 queues,
                 bindings,
+                null,
                 null);
     }
 
@@ -84,8 +88,9 @@ public record ClusterDefinitions(
                         entries(queues).map(QueueDefinition::autoDelete),
                         entries(bindings).map(BindingDefinition::vhost))
                 .anyMatch(values -> values.anyMatch(Objects::nonNull));
-        int required =
-                entries(groups).findAny().isPresent() ? FORMAT_VERSION_MAX : needsVhosts ? FORMAT_VERSION_VHOSTS : 0;
+        int required = entries(groups).findAny().isPresent() || groupsUnknownIn != null
+                ? FORMAT_VERSION_MAX
+                : needsVhosts ? FORMAT_VERSION_VHOSTS : 0;
         return required > 0 && (formatVersion == null || formatVersion < required)
                 ? new ClusterDefinitions(
                         required,
@@ -98,7 +103,8 @@ public record ClusterDefinitions(
                         exchanges,
                         queues,
                         bindings,
-                        groups)
+                        groups,
+                        groupsUnknownIn)
                 : this;
     }
 
@@ -118,6 +124,7 @@ public record ClusterDefinitions(
         private List<QueueDefinition> queues = List.of();
         private List<BindingDefinition> bindings = List.of();
         private List<GroupDefinition> groups = List.of();
+        private List<String> groupsUnknownIn = List.of();
 
         private Builder() {}
 
@@ -171,9 +178,14 @@ public record ClusterDefinitions(
             return this;
         }
 
+        public Builder groupsUnknownIn(List<String> value) {
+            groupsUnknownIn = List.copyOf(value);
+            return this;
+        }
+
         public ClusterDefinitions build() {
             ClusterDefinitions definitions =
-                    Stream.of(streams, buckets, objectStores, exchanges, queues, bindings, groups)
+                    Stream.of(streams, buckets, objectStores, exchanges, queues, bindings, groups, groupsUnknownIn)
                                     .allMatch(List::isEmpty)
                             ? new ClusterDefinitions(FORMAT_VERSION, stations, schemas, users)
                             : new ClusterDefinitions(
@@ -187,7 +199,8 @@ public record ClusterDefinitions(
                                     exchanges,
                                     queues,
                                     bindings,
-                                    groups.isEmpty() ? null : groups);
+                                    groups.isEmpty() ? null : groups,
+                                    groupsUnknownIn.isEmpty() ? null : groupsUnknownIn);
             return definitions.withRequiredVersion();
         }
     }

@@ -99,10 +99,7 @@ public final class DefinitionsApplier {
                 case USER -> users.plan(definitions.users(), plan);
                 case CONSUMER ->
                     new GroupDefinitions(stations, inventory)
-                            .plan(
-                                    definitions.groups(),
-                                    name -> topology.creates(name) || createsStation(plan, name),
-                                    plan);
+                            .plan(definitions, name -> topology.creates(name) || createsStation(plan, name), plan);
                 default -> throw new IllegalStateException("No step applies " + kind.plural());
             }
         }

@@ -58,7 +58,7 @@ public final class DefinitionsExport {
                 case OBJECT_STORE -> definitions.objectStores(streams(items));
                 case BINDING -> definitions.bindings(topology.bindings());
                 case USER -> definitions.users(users());
-                case CONSUMER -> definitions.groups(new GroupDefinitions(new StationAdmin(link), inventory).export());
+                case CONSUMER -> new GroupDefinitions(new StationAdmin(link), inventory).exportTo(definitions);
                 default -> throw new IllegalStateException("No step exports " + kind.plural());
             }
         }

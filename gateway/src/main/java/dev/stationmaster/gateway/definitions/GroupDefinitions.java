@@ -4,7 +4,7 @@ import dev.stationmaster.engine.contract.Inventory;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.contract.StoredKind;
 import dev.stationmaster.gateway.Refusal;
-import dev.stationmaster.gateway.broker.BrokerException;
+import dev.stationmaster.gateway.contract.ClusterDefinitions;
 import dev.stationmaster.gateway.contract.ClusterDefinitions.GroupDefinition;
 import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.group.GroupPolicies;
@@ -36,24 +36,23 @@ final class GroupDefinitions {
     }
 
     /// Only the groups that have a setting.
-    List<GroupDefinition> export() {
+    void exportTo(ClusterDefinitions.Builder target) {
+        GroupPolicies.All all = policies.readAll(List.copyOf(existing.values()));
         List<GroupDefinition> definitions = new ArrayList<>();
-        try {
-            policies.readAll(List.copyOf(existing.values()))
-                    .forEach((station, groups) -> groups.forEach((name, policy) -> definitions.add(new GroupDefinition(
-                            station, name, policy.orderBy(), policy.onDeadLetter(), policy.retryBackoff()))));
-        } catch (BrokerException e) {
-            throw new Refusal(
-                    Refusal.Kind.UNAVAILABLE,
-                    "SM-DEFINITIONS-FAILED",
-                    "Failed to read the settings of the consumer groups: " + e.getMessage());
-        }
-        return definitions;
+        all.policies()
+                .forEach((station, groups) -> groups.forEach((name, policy) -> definitions.add(new GroupDefinition(
+                        station, name, policy.orderBy(), policy.onDeadLetter(), policy.retryBackoff()))));
+        target.groups(definitions).groupsUnknownIn(all.unknownIn());
     }
 
     /// @param isPlanned whether the definitions create a station or stream of this name
-    void plan(@Nullable List<GroupDefinition> definitions, Predicate<String> isPlanned, DefinitionsPlan plan) {
-        DefinitionsPlan.byExactName(KIND, definitions, GroupDefinitions::label)
+    void plan(ClusterDefinitions definitions, Predicate<String> isPlanned, DefinitionsPlan plan) {
+        if (definitions.groupsUnknownIn() != null) {
+            plan.note("The definitions may lack the order and retry settings of groups in "
+                    + String.join(", ", definitions.groupsUnknownIn())
+                    + ", because a partition had no leader when they were exported.");
+        }
+        DefinitionsPlan.byExactName(KIND, definitions.groups(), GroupDefinitions::label)
                 .forEach((label, definition) ->
                         DefinitionsPlan.validate(KIND, label, () -> plan(label, definition, isPlanned, plan)));
     }

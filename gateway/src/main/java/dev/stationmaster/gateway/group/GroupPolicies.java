@@ -4,6 +4,7 @@ import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.watch.GroupStats;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -47,17 +49,21 @@ public record GroupPolicies(BrokerLink link) {
         return found;
     }
 
+    /// @param policies by the names of station and group; the policy is that of the first partition that has one
+    /// @param unknownIn the stations with a partition whose leader did not report
+    public record All(Map<String, Map<String, PolicyText>> policies, List<String> unknownIn) {}
+
     /// The groups that have a policy, with one request for each Raft group.
-    ///
-    /// @return by the names of station and group; the policy is that of the first partition that has one
-    public Map<String, Map<String, PolicyText>> readAll(List<StationsReply.Station> stations) {
-        Map<String, GroupStats.Stream> streams = new HashMap<>();
-        stations.stream()
-                .flatMap(station -> station.partitions().stream())
-                .map(StationsReply.Partition::group)
-                .distinct()
-                .flatMap(group -> Json.read(stats(group), GroupStats.class).streamList().stream())
-                .forEach(stream -> streams.put(stream.stream(), stream));
+    public All readAll(List<StationsReply.Station> stations) {
+        Map<String, GroupStats.Stream> streams = new ConcurrentHashMap<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            stations.stream()
+                    .flatMap(station -> station.partitions().stream())
+                    .map(StationsReply.Partition::group)
+                    .distinct()
+                    .forEach(group -> threads.execute(
+                            () -> streamsOf(group).forEach(stream -> streams.put(stream.stream(), stream))));
+        }
         Map<String, Map<String, PolicyText>> found = new TreeMap<>();
         for (StationsReply.Station station : stations) {
             station.partitions().stream()
@@ -67,7 +73,22 @@ public record GroupPolicies(BrokerLink link) {
                     .forEach(consumer -> found.computeIfAbsent(station.name(), _ -> new TreeMap<>())
                             .putIfAbsent(consumer.name().replace('#', '.'), PolicyText.of(consumer.policy())));
         }
-        return found;
+        List<String> unknownIn = stations.stream()
+                .filter(station ->
+                        station.partitions().stream().anyMatch(partition -> !streams.containsKey(partition.stream())))
+                .map(StationsReply.Station::name)
+                .sorted()
+                .toList();
+        return new All(found, unknownIn);
+    }
+
+    /// Empty while the Raft group has no leader.
+    private List<GroupStats.Stream> streamsOf(String raftGroup) {
+        try {
+            return Json.read(stats(raftGroup), GroupStats.class).streamList();
+        } catch (BrokerException _) {
+            return List.of();
+        }
     }
 
     private byte[] stats(String raftGroup) {

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.gateway.api.BackupEndpoints;
+import dev.stationmaster.gateway.contract.ClusterDefinitions;
 import dev.stationmaster.gateway.contract.DefinitionsRequest;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import java.nio.file.Path;
@@ -31,7 +32,14 @@ final class DefinitionsCommand extends CommandGroup {
     @Command(name = "export", mixinStandardHelpOptions = true, description = "Print the cluster's definitions.")
     int export(@Mixin Remote remote) {
         try (ApiClient api = remote.connect()) {
-            JsonNode definitions = DefinitionsFile.toTree(api.send(BackupEndpoints.EXPORT_DEFINITIONS.call()));
+            ClusterDefinitions exported = api.send(BackupEndpoints.EXPORT_DEFINITIONS.call());
+            if (exported.groupsUnknownIn() != null) {
+                Output.stderr()
+                        .printNotice("the export may lack the order and retry settings of groups in "
+                                + String.join(", ", exported.groupsUnknownIn())
+                                + "; repeat it when every partition has a leader");
+            }
+            JsonNode definitions = DefinitionsFile.toTree(exported);
             if (remote.json()) {
                 Output.stdout().printJson(definitions);
             } else {
