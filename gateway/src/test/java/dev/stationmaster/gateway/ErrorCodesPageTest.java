@@ -78,8 +78,8 @@ class ErrorCodesPageTest {
             %s
             ## JetStream
 
-            NATS clients receive these errors with the same numbers and texts as from nats-server. A `{name}` is replaced
-            with details.
+            NATS clients receive these errors with the same numbers and texts as from nats-server, which lacks only the
+            error for a moving stream. A `{name}` is replaced with details.
 
             | `err_code` | `code` | `description` |
             | --- | --- | --- |
