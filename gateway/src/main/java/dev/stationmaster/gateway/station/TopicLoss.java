@@ -17,7 +17,7 @@ record TopicLoss(BrokerLink link, StationsReply.Station station) {
     private static final String DEFAULT_STATION = "mqtt";
     private static final String RETAINED_STREAM = StationsReply.INTERNAL_STREAM + "mqtt_retained";
     private static final String RETAINED_SUBJECTS = "$SM.RECORDS.mqtt_retained";
-    /// From this level on, the nodes copy a session's backlog, up to the limit that docs/mqtt.md lists.
+    /// From this level on, the nodes copy a session's backlog, up to the limit in docs/reference/mqtt-behavior.md.
     private static final int COPIES_FEATURE_LEVEL = 6;
 
     private static final int SESSION_COPIES_MAX = 1000;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the same random steps against Mosquitto and a cluster, whose stations come and go, and compares what each
-/// client receives on each topic. docs/mqtt.md lists the differences that it allows.
+/// client receives on each topic. docs/reference/mqtt-behavior.md lists the differences that it allows.
 @StartsProcesses
 @LongRunOnly
 class MosquittoComparisonTest {
