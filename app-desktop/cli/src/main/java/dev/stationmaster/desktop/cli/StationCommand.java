@@ -70,7 +70,7 @@ final class StationCommand extends CommandGroup {
                             names = "--idempotency-window",
                             paramLabel = "DURATION",
                             description =
-                                    "Time window for detecting duplicate message IDs, from 500ms to 24h (default: 2m).")
+                                    "Time window for detecting duplicate message IDs, from 100ms to 24h (default: 2m).")
                     @Nullable
                     String window,
             @Option(

@@ -20,7 +20,7 @@ final class StationEdit {
     @Option(
             names = "--idempotency-window",
             paramLabel = "DURATION",
-            description = "Time window for detecting duplicate message IDs, from 500ms to 24h.")
+            description = "Time window for detecting duplicate message IDs, from 100ms to 24h.")
     private @Nullable String window;
 
     @Option(
