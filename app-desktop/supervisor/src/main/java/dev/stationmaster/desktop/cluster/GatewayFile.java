@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `gateway.json`, the configuration of a gateway without a supervisor; `docs/deployment.md` describes the fields.
+/// `gateway.json`, the configuration of a gateway without a supervisor. `docs/reference/host-configuration.md`
+/// describes the fields.
 record GatewayFile(
         String host,
         GatewayConfig.Ports ports,

@@ -45,8 +45,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Rights by topic on one node, with each cell of their table in docs/security.md. The topics under `stored` have a
-/// station, and those under `loose` are in the default station.
+/// Rights by topic on one node, with each cell of their table in docs/reference/access-control.md. The topics under
+/// `stored` have a station, and those under `loose` are in the default station.
 @IntegrationTest
 class TopicRightsTest extends MqttClusterSupport {
     private static final int NOT_AUTHORIZED = 0x87;
@@ -116,7 +116,7 @@ class TopicRightsTest extends MqttClusterSupport {
     }
 
     static Stream<List<String>> rows() throws IOException {
-        return Files.readAllLines(Checkout.path("docs/security.md")).stream()
+        return Files.readAllLines(Checkout.path("docs/reference/access-control.md")).stream()
                 .filter(line -> line.matches("\\| (MQTT|AMQP|gRPC|NATS).*\\| (yes|–) \\|"))
                 .map(line -> Arrays.stream(line.replace("`", "").split("\\|", -1))
                         .map(String::strip)
