@@ -2,6 +2,9 @@
 rem Stationmaster from a checkout on Windows: finds a JDK 25, builds if a source changed, then runs the program.
 setlocal DisableDelayedExpansion
 set "HOME_DIR=%~dp0"
+rem The command of run keeps the caller's JDK.
+set "STATIONMASTER_CALLER_JAVA_HOME=%JAVA_HOME%"
+set "STATIONMASTER_CALLER_MAVEN_OPTS=%MAVEN_OPTS%"
 call "%HOME_DIR%.mvn\find-jdk.cmd" || exit /b 1
 pushd "%HOME_DIR%" || exit /b 1
 call :build_if_stale

@@ -14,6 +14,14 @@ esac
 case "${1:-} ${2:-}" in
   'node run' | 'gateway run') memory="$memory -XX:+ExitOnOutOfMemoryError ${STATIONMASTER_JAVA_OPTIONS:-}" ;;
 esac
+# A temporary cluster ends with the parent, which may die before the JVM can look, and leaves no file when killed.
+case " $* " in
+  ' run '* | ' up'*' --temporary '*) memory="$memory -XX:-UsePerfData -Dstationmaster.parent.pid=$PPID" ;;
+esac
+# The command of `run` gets the caller's values back.
+if [ "${1:-}" = run ]; then
+  export STATIONMASTER_CALLER_LC_ALL="${LC_ALL:-}" STATIONMASTER_CALLER__JAVA_SR_SIGNUM="${_JAVA_SR_SIGNUM:-}"
+fi
 # In a locale without letters beyond ASCII, Java would damage what it is told and could not open some folders.
 case $(locale charmap 2>/dev/null) in
   ANSI_X3.4-1968 | US-ASCII | 646) export LC_ALL=C.UTF-8 ;;

@@ -1,6 +1,7 @@
 package dev.stationmaster.metadata;
 
 import dev.stationmaster.metadata.embedded.EmbeddedPostgres;
+import dev.stationmaster.metadata.embedded.SharedMemory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +36,14 @@ public interface EmbeddedDatabase {
     /// @param port on the loopback addresses
     /// @param password of the one database user
     /// @param logFile what the server prints, appended
-    record Config(Path dataDirectory, Path binariesDirectory, int port, String password, Path logFile) {
+    /// @param isDisposable whether the data is deleted after this run, so that nothing needs an fsync
+    record Config(
+            Path dataDirectory, Path binariesDirectory, int port, String password, Path logFile, boolean isDisposable) {
+        /// A durable database.
+        public Config(Path dataDirectory, Path binariesDirectory, int port, String password, Path logFile) {
+            this(dataDirectory, binariesDirectory, port, password, logFile, false);
+        }
+
         public Config {
             if (port < 1 || port > 65_535) {
                 throw new IllegalArgumentException("The database port must be between 1 and 65535, but is " + port);
@@ -61,5 +69,10 @@ public interface EmbeddedDatabase {
     /// @return whether there was one
     static boolean endLeftOver(Config config) {
         return new EmbeddedPostgres(config).endLeftOver();
+    }
+
+    /// Removes the shared memory that a killed server has left. Call it before deleting the data of a stopped server.
+    static void releaseSharedMemory(Path dataDirectory) {
+        SharedMemory.release(dataDirectory);
     }
 }

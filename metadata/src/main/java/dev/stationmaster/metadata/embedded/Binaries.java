@@ -65,7 +65,7 @@ final class Binaries {
                         "PostgreSQL is not bundled for this platform (" + archive.substring(1)
                                 + " is missing); use an external database with --postgres jdbc:postgresql://host/database");
             }
-            String content = archive + " " + in.available() + (isWindows() ? " with Visual C++" : "");
+            String content = describe(archive, in);
             if (isUnpacked(content) && isIntact()) {
                 return;
             }
@@ -90,6 +90,29 @@ final class Binaries {
                     "Failed to extract PostgreSQL to " + directory + ": " + cause.getMessage(),
                     cause);
         }
+    }
+
+    /// Makes the directory a link to the programs that the build has unpacked, which saves a copy but does not outlast
+    /// the next build.
+    ///
+    /// @return false if there are none, or the system does not allow links
+    boolean tryLink() {
+        String archive = archive();
+        try (InputStream in = Binaries.class.getResourceAsStream(archive)) {
+            if (in == null || !new Binaries(prepared).isUnpacked(describe(archive, in))) {
+                return false;
+            }
+            if (!Files.isSymbolicLink(directory)) {
+                Files.createSymbolicLink(directory, prepared.toAbsolutePath());
+            }
+            return Files.isSameFile(directory, prepared);
+        } catch (IOException | UnsupportedOperationException _) {
+            return false;
+        }
+    }
+
+    private static String describe(String archive, InputStream content) throws IOException {
+        return archive + " " + content.available() + (isWindows() ? " with Visual C++" : "");
     }
 
     /// The same programs in a directory that is not there yet.

@@ -30,7 +30,7 @@ final class DatabaseFiles {
         if (Files.exists(data.resolve("PG_VERSION"))) {
             return;
         }
-        Path aside = data.resolveSibling(data.getFileName() + ".new");
+        Path aside = staging(data);
         Path passwordFile = data.resolveSibling(data.getFileName() + ".password");
         try {
             Binaries.delete(aside);
@@ -50,6 +50,11 @@ final class DatabaseFiles {
         }
     }
 
+    /// Where `initdb` writes.
+    static Path staging(Path dataDirectory) {
+        return dataDirectory.resolveSibling(dataDirectory.getFileName() + ".new");
+    }
+
     /// `initdb` hands the path of the server's program to a shell, between double quotes. Where the shell would
     /// read more in it than a name, programs copied elsewhere do this one job.
     private void initialise(Path directory, Path passwordFile, String user) throws IOException {
@@ -65,9 +70,12 @@ final class DatabaseFiles {
         run(binaries, directory, passwordFile, user);
     }
 
-    private static void run(Binaries programs, Path directory, Path passwordFile, String user) throws IOException {
+    private void run(Binaries programs, Path directory, Path passwordFile, String user) throws IOException {
         List<String> command = new ArrayList<>(CommandPrefix.words());
         command.addAll(ServerSettings.initdb(programs.program("initdb"), directory, passwordFile, user));
+        if (config.isDisposable()) {
+            command.add("--no-sync");
+        }
         Program.run(command, PATIENCE);
     }
 

@@ -60,7 +60,9 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
 
     @Override
     public void start() {
-        binaries.unpack();
+        if (!config.isDisposable() || !binaries.tryLink()) {
+            binaries.unpack();
+        }
         endLeftOver();
         new MajorUpgrade(config).prepareStart();
         new DatabaseFiles(config, binaries).make(USER);
@@ -126,7 +128,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
     private Running launch() {
         return system == OperatingSystem.WINDOWS
                 ? launchByControl()
-                : run(ServerSettings.server(binaries.program("postgres"), config.dataDirectory(), config.port()));
+                : run(ServerSettings.server(binaries.program("postgres"), config));
     }
 
     /// The settings go by the file that the server reads last, since `pg_ctl` hands its words to a shell.
@@ -136,7 +138,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
         Path data = config.dataDirectory();
         Path settings = data.resolve("postgresql.auto.conf");
         try {
-            Files.write(settings, ServerSettings.lines(config.port()));
+            Files.write(settings, ServerSettings.lines(config));
         } catch (IOException cause) {
             throw new EmbeddedDatabaseException(
                     "SM-DATABASE-START", "Failed to write " + settings + ": " + cause.getMessage(), cause);

@@ -20,6 +20,8 @@ final class Program {
     /// `STATUS_DLL_NOT_FOUND` of Windows.
     private static final int DLL_NOT_FOUND = 0xC0000135;
 
+    private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(5);
+
     private Program() {}
 
     /// Blocks until it has ended; an interrupt ends it.
@@ -36,14 +38,27 @@ final class Program {
                 throw new IOException(command.getFirst() + " did not finish within " + patience.toSeconds() + " s");
             }
         } catch (InterruptedException cause) {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
+            cancel(process);
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", cause);
         }
         if (process.exitValue() != 0) {
             throw new IOException(reason(output.join(), process.exitValue()));
         }
+    }
+
+    /// At SIGTERM, `initdb` finishes its current step and cleans up. Killing the server that it runs would leave a
+    /// shared
+    /// memory segment.
+    private static void cancel(Process process) {
+        if (process.supportsNormalTermination()) {
+            process.toHandle().destroy();
+            process.onExit()
+                    .completeOnTimeout(process, CANCEL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
     }
 
     /// The line that says why, or else the last one, or else the exit code.

@@ -1,11 +1,13 @@
 package dev.stationmaster.metadata.embedded;
 
+import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Command lines of PostgreSQL's programs. Durable, on the loopback only, and small: it serves one cluster's control
 /// plane.
@@ -47,6 +49,13 @@ final class ServerSettings {
             Map.entry("log_checkpoints", "off"),
             Map.entry("cluster_name", "stationmaster"));
 
+    /// These follow and override the others for a disposable database.
+    private static final List<Map.Entry<String, String>> DISPOSABLE = List.of(
+            Map.entry("fsync", "off"),
+            Map.entry("full_page_writes", "off"),
+            // Files in the data directory; a killed server would leave those in /dev/shm.
+            Map.entry("dynamic_shared_memory_type", Binaries.isWindows() ? "windows" : "mmap"));
+
     private ServerSettings() {}
 
     static List<String> initdb(Path program, Path directory, Path passwordFile, String user) {
@@ -73,17 +82,21 @@ final class ServerSettings {
         return system == OperatingSystem.WINDOWS && !ascii ? "SQL_ASCII" : "UTF8";
     }
 
-    static List<String> server(Path program, Path directory, int port) {
-        List<String> command =
-                new ArrayList<>(List.of(program.toString(), "-D", directory.toString(), "-p", "" + port));
-        SETTINGS.forEach(setting -> command.addAll(List.of("-c", setting.getKey() + "=" + setting.getValue())));
+    static List<String> server(Path program, EmbeddedDatabase.Config config) {
+        List<String> command = new ArrayList<>(
+                List.of(program.toString(), "-D", config.dataDirectory().toString(), "-p", "" + config.port()));
+        settings(config).forEach(setting -> command.addAll(List.of("-c", setting.getKey() + "=" + setting.getValue())));
         return command;
     }
 
     /// The same as a configuration file.
-    static List<String> lines(int port) {
-        List<String> lines = new ArrayList<>(List.of("port = " + port));
-        SETTINGS.forEach(setting -> lines.add(setting.getKey() + " = '" + setting.getValue() + "'"));
+    static List<String> lines(EmbeddedDatabase.Config config) {
+        List<String> lines = new ArrayList<>(List.of("port = " + config.port()));
+        settings(config).forEach(setting -> lines.add(setting.getKey() + " = '" + setting.getValue() + "'"));
         return lines;
+    }
+
+    private static Stream<Map.Entry<String, String>> settings(EmbeddedDatabase.Config config) {
+        return config.isDisposable() ? Stream.concat(SETTINGS.stream(), DISPOSABLE.stream()) : SETTINGS.stream();
     }
 }

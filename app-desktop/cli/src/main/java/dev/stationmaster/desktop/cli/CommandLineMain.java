@@ -32,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
         subcommands = {
             UpCommand.class,
             DownCommand.class,
+            RunCommand.class,
             RestartCommand.class,
             ScaleCommand.class,
             RebalanceCommand.class,
@@ -226,10 +227,14 @@ public final class CommandLineMain extends CommandGroup {
         return String.valueOf(reason.getMessage()).replaceFirst("^Error: ", "");
     }
 
-    /// Whether `--json` is among the options, which end at `--`.
+    /// Whether `--json` is among the options, which end at `--`. `up --temporary` implies it, and the output of `run`
+    /// is its command's.
     public static boolean wantsJson(String[] arguments) {
-        return Arrays.stream(arguments)
-                .takeWhile(argument -> !argument.equals("--"))
-                .anyMatch("--json"::equals);
+        String command = arguments.length == 0 ? "" : arguments[0];
+        return !command.equals("run")
+                && Arrays.stream(arguments)
+                        .takeWhile(argument -> !argument.equals("--"))
+                        .anyMatch(argument ->
+                                argument.equals("--json") || (command.equals("up") && argument.equals("--temporary")));
     }
 }

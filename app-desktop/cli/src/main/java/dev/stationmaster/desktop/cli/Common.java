@@ -12,7 +12,7 @@ final class Common {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Data directory of the local cluster (default: a per-user directory).")
+            description = "Data directory of the local cluster (default: STATIONMASTER_DATA, or a per-user directory).")
     private @Nullable Path data;
 
     @Option(names = "--json", description = "Print results and errors as JSON.")

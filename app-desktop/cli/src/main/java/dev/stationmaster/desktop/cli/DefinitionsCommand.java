@@ -27,6 +27,7 @@ import tools.jackson.databind.JsonNode;
         description = "Export and apply stations, streams, buckets, object stores, AMQP topology, schemas and users"
                 + " as a JSON file, without messages or secrets.")
 final class DefinitionsCommand extends CommandGroup {
+    private static final String INCOMPLETE = "SM-DEFINITIONS-INCOMPLETE";
 
     @Command(name = "export", mixinStandardHelpOptions = true, description = "Print the cluster's definitions.")
     int export(@Mixin Remote remote) {
@@ -96,6 +97,25 @@ final class DefinitionsCommand extends CommandGroup {
         return 0;
     }
 
+    /// Applies definitions without a preview, since no message can be lost.
+    ///
+    /// @return what was left out of an export of RabbitMQ
+    static List<String> applyToEmptyCluster(ApiClient api, DefinitionsRequest request) {
+        while (true) {
+            try {
+                return Objects.requireNonNullElse(
+                                send(api, request).omissions(), List.<DefinitionsRequest.Omission>of())
+                        .stream()
+                        .flatMap(omission -> lines(omission).stream())
+                        .toList();
+            } catch (LinkException e) {
+                if (!e.problem().code().equals(INCOMPLETE)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     /// Repeats a request whose changes take longer than the gateway allows for one.
     ///
     /// @param preview the result if there are several requests, because the last one lists only what was left
@@ -106,7 +126,7 @@ final class DefinitionsCommand extends CommandGroup {
                 DefinitionsRequest.Changes result = request.get();
                 return isFirst ? result : preview;
             } catch (LinkException e) {
-                if (!e.problem().code().equals("SM-DEFINITIONS-INCOMPLETE")) {
+                if (!e.problem().code().equals(INCOMPLETE)) {
                     throw e;
                 }
                 Output.stderr()

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.ClusterOptions;
+import dev.stationmaster.desktop.cluster.ClusterOptionsBuilder;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.DetachedSupervisor;
 import dev.stationmaster.desktop.cluster.ExternalDatabase;
@@ -13,6 +14,8 @@ import dev.stationmaster.desktop.cluster.Programs;
 import dev.stationmaster.desktop.cluster.StartedCluster;
 import dev.stationmaster.desktop.cluster.Supervisor;
 import dev.stationmaster.desktop.cluster.SupervisorLog;
+import dev.stationmaster.desktop.cluster.TemporaryCluster;
+import dev.stationmaster.desktop.cluster.TemporarySupervisor;
 import dev.stationmaster.desktop.cluster.TlsChoice;
 import dev.stationmaster.gateway.Environment;
 import java.io.IOException;
@@ -20,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -27,7 +31,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /// Starts a cluster; in the foreground this process is its supervisor.
 @Command(
@@ -35,6 +41,12 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Start the local cluster. It runs in the foreground until Ctrl-C, unless --detach is given.")
 final class UpCommand implements Callable<Integer> {
+    private static final List<String> NOT_TEMPORARY =
+            List.of("--data", "--detach", "--host", "--ports", "--port-base", "--postgres");
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
     @Mixin
     private final Common common = new Common();
 
@@ -152,12 +164,42 @@ final class UpCommand implements Callable<Integer> {
     @Option(names = "--detach", description = "Run the cluster in the background, and return when it is ready.")
     private boolean detach;
 
+    @Option(
+            names = "--temporary",
+            description = "Start a cluster for tests, with its own directory, free ports, all protocols and a random"
+                    + " password. Prints one line of JSON when it is ready. The cluster and its data are removed when"
+                    + " this command or its parent process ends.")
+    private boolean temporary;
+
+    @Option(
+            names = "--definitions",
+            paramLabel = "FILE",
+            description = "With --temporary, a definitions file to apply before the cluster is reported ready.")
+    private @Nullable Path definitions;
+
+    @Option(names = TemporarySupervisor.OPTION, hidden = true)
+    private boolean supervisesTemporary;
+
     @Option(names = DetachedSupervisor.STOP_ON_INPUT, hidden = true)
     private boolean stopsOnInput;
 
     @Override
     public Integer call() throws InterruptedException {
+        if (temporary) {
+            return runTemporary();
+        }
+        if (definitions != null) {
+            throw ClusterException.wrongUsage("--definitions requires --temporary. For another cluster, run"
+                    + " 'stationmaster definitions apply' after the start");
+        }
         ClusterOptions options = options();
+        if (supervisesTemporary) {
+            new TemporarySupervisor(options, programs())
+                    .run(
+                            started -> Output.stdout().printJson(CommandLineMain.JSON.readTree(started.toJson())),
+                            UpCommand::notice);
+            return 0;
+        }
         if (detach) {
             say(DetachedSupervisor.start(options), options, Output.stdout());
             return 0;
@@ -178,9 +220,38 @@ final class UpCommand implements Callable<Integer> {
         }
     }
 
+    private int runTemporary() throws InterruptedException {
+        for (String option : NOT_TEMPORARY) {
+            if (Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption(option)) {
+                throw ClusterException.wrongUsage(option + " cannot be combined with --temporary: a temporary cluster"
+                        + " has its own directory and database, uses free ports on 127.0.0.1, and ends with its"
+                        + " parent process");
+            }
+        }
+        ClusterOptions options = withCommonSettings(TemporaryStart.options(password, protocols.choice()))
+                .token(Optional.ofNullable(token))
+                .build();
+        TemporaryStart start = TemporaryStart.launch(options, definitions);
+        Thread stop = new Thread(() -> endBySignal(start.cluster()::close), "stop");
+        Runtime.getRuntime().addShutdownHook(stop);
+        try (TemporaryCluster cluster = start.cluster()) {
+            Output out = Output.stdout();
+            out.printJson(start.awaitReady().readyLine());
+            // Without a reader, nobody knows the addresses.
+            if (!out.isClosed()) {
+                cluster.awaitStopped();
+            }
+        } catch (RuntimeException cause) {
+            if (forget(stop)) {
+                throw cause;
+            }
+        }
+        return 0;
+    }
+
     private int supervise(ClusterOptions options, SupervisorLog log) throws InterruptedException {
         Supervisor supervisor = new Supervisor(options, programs());
-        Thread stop = new Thread(() -> endBySignal(supervisor), "stop");
+        Thread stop = new Thread(() -> endBySignal(supervisor::stop), "stop");
         Runtime.getRuntime().addShutdownHook(stop);
         if (stopsOnInput) {
             Thread.ofPlatform().daemon().name("input").start(UpCommand::exitOnInput);
@@ -212,8 +283,8 @@ final class UpCommand implements Callable<Integer> {
     }
 
     /// Ctrl-C, SIGTERM and a normal end come by here. A clean stop is a success, whatever asked for it.
-    private static void endBySignal(Supervisor supervisor) {
-        supervisor.stop();
+    private static void endBySignal(Runnable stop) {
+        stop.run();
         Output.stdout().flush();
         Runtime.getRuntime().halt(0);
     }
@@ -236,25 +307,29 @@ final class UpCommand implements Callable<Integer> {
             throw ClusterException.wrongUsage(
                     "Invalid --ports '" + ports + "': expected auto or free. To set port numbers, use --port-base");
         }
-        return ClusterOptions.builder(common.data())
-                .nodes(Optional.ofNullable(nodes))
+        return withCommonSettings(ClusterOptions.builder(common.data()))
                 .host(host)
                 .portsAuto("auto".equals(ports))
                 .movesTakenPorts("free".equals(ports))
                 .bases(portBase == null ? PortBases.NONE : PortBases.parse(portBase))
                 .password(given(password, "STATIONMASTER_PASSWORD")
                         .or(() -> firstPassword(common.data(), System.getenv())))
-                .sync(Optional.ofNullable(sync))
                 .postgresUrl(given(postgres, "STATIONMASTER_POSTGRES").map(UpCommand::withEnvironment))
-                .allowedOrigins(allowedOrigins)
                 .token(given(token, "STATIONMASTER_TOKEN"))
+                .protocols(protocols.choice())
+                .build();
+    }
+
+    /// The settings that mean the same for a temporary cluster.
+    private ClusterOptionsBuilder withCommonSettings(ClusterOptionsBuilder builder) {
+        return builder.nodes(Optional.ofNullable(nodes))
+                .sync(Optional.ofNullable(sync))
+                .allowedOrigins(allowedOrigins)
                 .tls(new TlsChoice(tls, whole(certificate), whole(key), whole(authorities)))
                 .nodeMemory(Optional.ofNullable(nodeMemory))
                 .trustedProxies(Optional.ofNullable(trustedProxies)
                         .map(given -> given.equals(List.of("none")) ? List.of() : given))
-                .diskLimit(Optional.ofNullable(diskLimit))
-                .protocols(protocols.choice())
-                .build();
+                .diskLimit(Optional.ofNullable(diskLimit));
     }
 
     /// The next start may be from another folder.

@@ -62,7 +62,7 @@ final class ControlSocket implements AutoCloseable {
     public void close() {
         try {
             server.close();
-
+            SocketPlace.release(path());
         } catch (IOException cause) {
             LOG.warn("Failed to delete the control socket {}: {}", path(), cause.getMessage());
         }

@@ -15,12 +15,19 @@ import java.util.Map;
 
 /// Where a cluster keeps everything: `postgres`, `node-<k>`, `logs`, `run`. Immutable.
 public record DataDirectory(Path root) {
+    /// Names the default directory. `stationmaster run` sets it for its command.
+    public static final String VARIABLE = "STATIONMASTER_DATA";
+
     public DataDirectory {
         root = root.toAbsolutePath().normalize();
     }
 
-    /// The user's own, by operating system.
+    /// That of [#VARIABLE], or else the user's own, by operating system.
     public static DataDirectory standard(Map<String, String> environment) {
+        String named = environment.getOrDefault(VARIABLE, "");
+        if (!named.isEmpty()) {
+            return new DataDirectory(Path.of(named));
+        }
         Path home = Path.of(System.getProperty("user.home"));
         OperatingSystem os = OperatingSystem.current();
         if (os == OperatingSystem.WINDOWS) {

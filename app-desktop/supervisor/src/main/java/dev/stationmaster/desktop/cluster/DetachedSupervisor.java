@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -21,7 +22,7 @@ public final class DetachedSupervisor {
     /// starter dies, and no signal, which would kill it on Windows.
     public static final String STOP_ON_INPUT = "--stop-on-input";
 
-    private static final String LAUNCHER = "dev.stationmaster.desktop.boot.Launcher";
+    static final String LAUNCHER = "dev.stationmaster.desktop.boot.Launcher";
     /// Ended by force, a supervisor would leave what it has started.
     private static final Duration STOP_PATIENCE = StopTimeouts.CLUSTER;
 
@@ -39,7 +40,7 @@ public final class DetachedSupervisor {
                         .noneMatch(Files::exists);
         List<String> command =
                 JavaCommand.supervisor(Installation.ofThisProcess().classPath(), LAUNCHER);
-        command.addAll(words(options));
+        command.addAll(words(options, STOP_ON_INPUT));
         try {
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.appendTo(
@@ -71,7 +72,7 @@ public final class DetachedSupervisor {
             }
             throw interrupted;
         }
-        return started(line[0], process, options);
+        return started(line[0], process, () -> endedSilently(options));
     }
 
     private static void callOff(Process process) {
@@ -82,7 +83,7 @@ public final class DetachedSupervisor {
         }
     }
 
-    private static String firstLine(Process process) {
+    static String firstLine(Process process) {
         try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
             String line = out.readLine();
             return line == null ? "" : line;
@@ -91,12 +92,12 @@ public final class DetachedSupervisor {
         }
     }
 
-    private static StartedCluster started(String line, Process process, ClusterOptions options)
+    static StartedCluster started(String line, Process process, Supplier<ClusterException> noResult)
             throws InterruptedException {
         try {
             JsonNode json = JsonFile.JSON.readTree(line);
             if (!json.isObject()) {
-                throw endedSilently(options);
+                throw noResult.get();
             }
             if (json.path("event").asString("").equals("ready")) {
                 return StartedCluster.fromJson(line);
@@ -109,7 +110,7 @@ public final class DetachedSupervisor {
                     exit,
                     json.path("message").asString("no reason given"));
         } catch (JacksonException cause) {
-            throw endedSilently(options);
+            throw noResult.get();
         }
     }
 
@@ -120,7 +121,7 @@ public final class DetachedSupervisor {
     }
 
     /// Passwords go by the environment: a command line is seen by everybody on the machine.
-    private static Map<String, String> environment(ClusterOptions options) {
+    static Map<String, String> environment(ClusterOptions options) {
         Map<String, String> environment = new java.util.HashMap<>();
         options.password().ifPresent(password -> environment.put("STATIONMASTER_PASSWORD", password));
         options.postgresUrl().ifPresent(url -> environment.put("STATIONMASTER_POSTGRES", url));
@@ -128,9 +129,10 @@ public final class DetachedSupervisor {
         return environment;
     }
 
-    private static List<String> words(ClusterOptions options) {
+    /// @param mode the hidden option that says when the supervisor stops
+    static List<String> words(ClusterOptions options, String mode) {
         List<String> words = new ArrayList<>(
-                List.of("up", "--json", STOP_ON_INPUT, "--data", options.data().toString(), "--host", options.host()));
+                List.of("up", "--json", mode, "--data", options.data().toString(), "--host", options.host()));
         options.nodes().ifPresent(nodes -> words.addAll(List.of("--nodes", String.valueOf(nodes))));
         options.sync().ifPresent(sync -> words.addAll(List.of("--sync", sync)));
         options.nodeMemory().ifPresent(size -> words.addAll(List.of("--node-memory", size)));

@@ -17,7 +17,17 @@ final class JavaCommand {
     /// Further JVM options for nodes and gateway, separated by spaces. They come last, so they override ours.
     private static final String OPTIONS_VARIABLE = "STATIONMASTER_JAVA_OPTIONS";
 
+    /// A killed JVM cannot delete its file of performance counters.
+    static final String NO_PERF_DATA = "-XX:-UsePerfData";
+
     private JavaCommand() {}
+
+    /// The processes of a temporary cluster are killed, so they must have no files outside its directory.
+    static void maybeConfine(List<String> command, DataDirectory data) {
+        if (TemporaryDirectory.isTemporary(data)) {
+            command.addAll(command.indexOf("-cp"), List.of(NO_PERF_DATA, "-Djava.io.tmpdir=" + data.run()));
+        }
+    }
 
     static List<String> node(List<Path> classPath, String mainClass, long heapMebibytes, List<String> properties) {
         List<String> options = new ArrayList<>(properties);
@@ -40,8 +50,10 @@ final class JavaCommand {
                 .toArray(String[]::new);
     }
 
-    static List<String> supervisor(List<Path> classPath, String mainClass) {
-        return java(classPath, mainClass, "stationmaster.aot", "-Xms12m", "-Xmx64m");
+    static List<String> supervisor(List<Path> classPath, String mainClass, String... options) {
+        List<String> command = java(classPath, mainClass, "stationmaster.aot", "-Xms12m", "-Xmx64m");
+        command.addAll(command.indexOf("-cp"), List.of(options));
+        return command;
     }
 
     private static List<String> java(List<Path> classPath, String mainClass, String archive, String... memory) {

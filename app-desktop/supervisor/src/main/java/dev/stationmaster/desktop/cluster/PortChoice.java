@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 
 /// `--ports auto`: free ports below the ephemeral range, kept in `ports.json` and used again while they are free.
 final class PortChoice {
-    private static final int LOWEST = 10_000;
+    static final int LOWEST = 10_000;
     private static final int EPHEMERAL_DEFAULT = 32_768;
 
     private final PortCheck check;
@@ -90,7 +90,7 @@ final class PortChoice {
                 "SM-PORT-TAKEN", ClusterException.PORT_TAKEN, "no free port between " + LOWEST + " and " + highest);
     }
 
-    private static int ephemeralStart() {
+    static int ephemeralStart() {
         try {
             String range = Files.readString(Path.of("/proc/sys/net/ipv4/ip_local_port_range"));
             int start = Integer.parseInt(range.strip().split("\\s+")[0]);

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 /// copy of a data directory has the pid files of the original.
 public final class StrayProcesses {
     private static final Duration EXIT_TIMEOUT = StopTimeouts.NODE_KILL;
+    private static final String INITDB = "initdb";
+    private static final String INITDB_DIRECTORY = "--pgdata=";
 
     public record Stray(String name, ProcessHandle process) {
         @Override
@@ -62,15 +64,27 @@ public final class StrayProcesses {
             return;
         }
         try (var _ = DataLock.take(data)) {
-            for (Stray stray : find(0)) {
-                if (stray.name().equals(Database.NAME)) {
-                    // A fast shutdown, which does not wait for clients as SIGTERM does.
-                    EmbeddedDatabase.endLeftOver(new EmbeddedDatabase.Config(
-                            data.postgres(), data.postgresPrograms(), 1, "unused", data.log(Database.NAME)));
-                }
-                end(stray.process());
-            }
+            find(0).forEach(this::end);
         }
+    }
+
+    /// Ends all processes of a directory that is about to be deleted. PostgreSQL is not killed, because it would leave
+    /// its shared memory.
+    void discard() {
+        List<Stray> strays = find(0);
+        strays.stream()
+                .filter(stray -> !List.of(Database.NAME, INITDB).contains(stray.name()))
+                .forEach(stray -> stray.process().destroyForcibly());
+        strays.forEach(this::end);
+    }
+
+    private void end(Stray stray) {
+        if (stray.name().equals(Database.NAME)) {
+            // A fast shutdown, which does not wait for clients as SIGTERM does.
+            EmbeddedDatabase.endLeftOver(new EmbeddedDatabase.Config(
+                    data.postgres(), data.postgresPrograms(), 1, "unused", data.log(Database.NAME)));
+        }
+        end(stray.process());
     }
 
     private static void end(ProcessHandle process) {
@@ -98,6 +112,12 @@ public final class StrayProcesses {
                     && arguments.get(i).equals("-D")
                     && isSame(process, value, data.postgres())) {
                 return Optional.of(Database.NAME);
+            }
+            if (i == 1
+                    && before.endsWith("/" + INITDB)
+                    && arguments.get(i).startsWith(INITDB_DIRECTORY)
+                    && isSame(process, arguments.get(i).substring(INITDB_DIRECTORY.length()) + "/..", data.root())) {
+                return Optional.of(INITDB);
             }
             boolean isOurs =
                     before.equals(Programs.STANDARD.nodeMain()) || before.equals(Programs.STANDARD.gatewayMain());

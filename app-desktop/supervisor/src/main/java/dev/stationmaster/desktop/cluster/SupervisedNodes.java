@@ -106,6 +106,7 @@ final class SupervisedNodes {
                 programs.nodeMain(),
                 memory.mebibytes(),
                 NodeLimits.nodeOptions(options.data()));
+        JavaCommand.maybeConfine(command, options.data());
         command.addAll(
                 List.of("--config", plan().writeNodeConfig(node, disks.ids()).toString()));
         return command;

@@ -113,6 +113,11 @@ public final class Supervisor {
             if (made != null) {
                 requests.onClusterStopping();
                 made.scaler().close();
+                if (TemporaryDirectory.isTemporary(options.data())) {
+                    // Their data is about to be deleted.
+                    processControl.kill(made.gateway());
+                    made.nodes().values().forEach(processControl::kill);
+                }
                 processControl.stopAll(List.of(made.gateway()), StopTimeouts.GATEWAY_KILL);
                 processControl.stopAll(made.nodes().values(), StopTimeouts.NODE_KILL);
                 made.database().stop(StopTimeouts.DATABASE);
@@ -233,7 +238,8 @@ public final class Supervisor {
                 programs.postgresPrograms().orElse(data.postgresPrograms()),
                 port,
                 secrets.postgresPassword(),
-                data.log(Database.NAME));
+                data.log(Database.NAME),
+                TemporaryDirectory.isTemporary(data));
     }
 
     private static void requireSpace(DataDirectory data) {
@@ -252,6 +258,7 @@ public final class Supervisor {
         DataDirectory data = options.data();
         Supplier<List<String>> command = () -> {
             List<String> words = JavaCommand.gateway(releases.classPath(Supervised.GATEWAY), programs.gatewayMain());
+            JavaCommand.maybeConfine(words, data);
             words.addAll(
                     List.of("--config", nodes.plan().writeGatewayConfig(control).toString()));
             return words;

@@ -1,6 +1,6 @@
 package dev.stationmaster.engine.boot;
 
-import java.lang.reflect.Proxy;
+import dev.stationmaster.metadata.ProcessSignals;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -8,8 +8,6 @@ import org.slf4j.LoggerFactory;
 ///
 /// A JVM stops its threads with the same signal, a profiler's recording does so all the time. It takes another one when
 /// its environment names it; where it does not, SIGUSR2 stays the JVM's.
-///
-/// By reflection: signals are in a package of the JDK that compilers warn of, and that a small image may lack.
 final class LameDuckSignal {
     private static final Logger LOG = LoggerFactory.getLogger(LameDuckSignal.class);
 
@@ -24,24 +22,7 @@ final class LameDuckSignal {
             LOG.debug("SIGUSR2 does not trigger lame duck mode because {} is not set", JVM_SIGNAL);
             return;
         }
-        onSignal(() -> node.lameDuck(() -> Thread.ofPlatform().start(() -> System.exit(0))));
-    }
-
-    private static void onSignal(Runnable action) {
-        try {
-            Class<?> signal = Class.forName("sun.misc.Signal");
-            Class<?> handler = Class.forName("sun.misc.SignalHandler");
-            Object handling = Proxy.newProxyInstance(
-                    handler.getClassLoader(), new Class<?>[] {handler}, (proxy, method, arguments) -> {
-                        if (method.getName().equals("handle")) {
-                            action.run();
-                        }
-                        return null;
-                    });
-            signal.getMethod("handle", signal, handler)
-                    .invoke(null, signal.getConstructor(String.class).newInstance("USR2"), handling);
-        } catch (ReflectiveOperationException | RuntimeException unsupported) {
-            LOG.debug("SIGUSR2 is not supported on this platform: {}", unsupported.toString());
-        }
+        ProcessSignals.maybeHandle(
+                "USR2", () -> node.lameDuck(() -> Thread.ofPlatform().start(() -> System.exit(0))));
     }
 }

@@ -1,0 +1,115 @@
+package dev.stationmaster.desktop.cluster;
+
+import dev.stationmaster.engine.contract.StopTimeouts;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A cluster that lives no longer than this process. Its [TemporarySupervisor] cleans up if this process is killed,
+/// this process cleans up if the supervisor is, and the next temporary cluster does if both are. Thread-safe.
+public final class TemporaryCluster implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TemporaryCluster.class);
+
+    /// Variables that are meant for the user's own cluster or application.
+    private static final Set<String> IGNORED_VARIABLES = Set.of(
+            "STATIONMASTER_PASSWORD",
+            "STATIONMASTER_TOKEN",
+            "STATIONMASTER_POSTGRES",
+            "STATIONMASTER_OTLP_ENDPOINT",
+            "ROOT_PASSWORD",
+            "JWT_SECRET",
+            "REFRESH_JWT_SECRET");
+
+    private final DataDirectory data;
+    private final Process supervisor;
+    private volatile boolean isClosed;
+
+    private TemporaryCluster(DataDirectory data, Process supervisor) {
+        this.data = data;
+        this.supervisor = supervisor;
+    }
+
+    public static String randomPassword() {
+        return ClusterIdentity.randomHex(12);
+    }
+
+    /// Begins the start, without waiting for it.
+    ///
+    /// @param options with a directory from [TemporaryDirectory#choose]
+    public static TemporaryCluster launch(ClusterOptions options) {
+        List<String> command = JavaCommand.supervisor(
+                Installation.ofThisProcess().classPath(),
+                DetachedSupervisor.LAUNCHER,
+                JavaCommand.NO_PERF_DATA,
+                "-Dstationmaster.log=warn");
+        command.addAll(DetachedSupervisor.words(options, TemporarySupervisor.OPTION));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().keySet().removeAll(IGNORED_VARIABLES);
+        builder.environment().putAll(DetachedSupervisor.environment(options));
+        try {
+            return new TemporaryCluster(options.data(), builder.start());
+        } catch (IOException cause) {
+            throw ClusterException.failed("SM-PROCESS-START", "failed to start the supervisor: " + cause.getMessage());
+        }
+    }
+
+    /// @throws ClusterException if the start failed, or [#close] canceled it
+    public StartedCluster awaitReady() throws InterruptedException {
+        return DetachedSupervisor.started(
+                DetachedSupervisor.firstLine(supervisor),
+                supervisor,
+                () -> isClosed ? ClusterException.failed("SM-STOPPED", "stopped during startup") : died());
+    }
+
+    /// Blocks until the cluster has been stopped, by [#close] or by `down`.
+    ///
+    /// @throws ClusterException if the supervisor died instead
+    public void awaitStopped() throws InterruptedException {
+        if (supervisor.waitFor() != 0 && !isClosed) {
+            throw died();
+        }
+    }
+
+    /// Has the supervisor terminate `command` and its descendants if it still runs when the cluster is closed, or when
+    /// this process dies.
+    public void attach(ProcessHandle command) {
+        try {
+            OutputStream input = supervisor.getOutputStream();
+            input.write((command.pid() + "\n").getBytes(StandardCharsets.US_ASCII));
+            input.flush();
+        } catch (IOException ended) {
+            LOG.debug("The supervisor has already exited", ended);
+            command.destroy();
+        }
+    }
+
+    /// Returns when the processes have ended and the directory is deleted.
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        try {
+            supervisor.getOutputStream().close();
+        } catch (IOException ended) {
+            LOG.debug("The supervisor has already exited", ended);
+        }
+        supervisor
+                .onExit()
+                .completeOnTimeout(supervisor, StopTimeouts.CLUSTER.toMillis(), TimeUnit.MILLISECONDS)
+                .join()
+                .destroyForcibly()
+                .onExit()
+                .join();
+        TemporaryDirectory.removeIfAbandoned(data);
+    }
+
+    private ClusterException died() {
+        return ClusterException.failed(
+                "SM-SUPERVISOR-EXITED",
+                "the supervisor of the temporary cluster (pid " + supervisor.pid() + ") exited unexpectedly");
+    }
+}

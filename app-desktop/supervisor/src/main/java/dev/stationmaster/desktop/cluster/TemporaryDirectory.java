@@ -1,0 +1,184 @@
+package dev.stationmaster.desktop.cluster;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.stationmaster.metadata.EmbeddedDatabase;
+import dev.stationmaster.metadata.OwnerOnly;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.UserPrincipal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The data directory of a temporary cluster. Its supervisor holds a lock on a marker file in it, so a directory whose
+/// marker can be locked is abandoned.
+public final class TemporaryDirectory {
+    private static final Logger LOG = LoggerFactory.getLogger(TemporaryDirectory.class);
+
+    /// Short, so that the control socket's path fits below the temporary directory of macOS.
+    private static final String PREFIX = "stationmaster-tmp-";
+
+    private static final String MARKER = "temporary.lock";
+
+    /// A directory without a complete marker is being created, unless it is this old.
+    private static final Duration CREATION_TIMEOUT = Duration.ofMinutes(1);
+
+    /// Windows releases the files of a process a moment after its exit, and virus scanners open them too.
+    private static final Duration DELETE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final DataDirectory data;
+    private final FileChannel marker;
+
+    private TemporaryDirectory(DataDirectory data, FileChannel marker) {
+        this.data = data;
+        this.marker = marker;
+    }
+
+    /// Names a new directory in `TMPDIR`, or in the system's temporary directory, without creating it.
+    public static DataDirectory choose(Map<String, String> environment) {
+        String parent = environment.getOrDefault("TMPDIR", "");
+        return new DataDirectory(Path.of(
+                parent.isEmpty() ? System.getProperty("java.io.tmpdir") : parent,
+                PREFIX + ClusterIdentity.randomHex(5)));
+    }
+
+    static boolean isTemporary(DataDirectory data) {
+        return String.valueOf(data.root().getFileName()).startsWith(PREFIX) && Files.exists(markerFile(data));
+    }
+
+    /// @throws ClusterException if the directory exists: what this process did not create, it must not delete
+    static TemporaryDirectory create(DataDirectory data) {
+        CodePage.requireUsable(data.root());
+        try {
+            OwnerOnly.maybeRestrict(Files.createDirectory(data.root()));
+            FileChannel marker =
+                    FileChannel.open(markerFile(data), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            marker.lock();
+            marker.write(ByteBuffer.wrap(new byte[] {'\n'}));
+            return new TemporaryDirectory(data, marker);
+        } catch (IOException cause) {
+            throw ClusterException.failed(
+                    "SM-DATA",
+                    "cannot create a temporary directory in " + data.root().getParent() + ": "
+                            + DataDirectory.reason(cause) + "; set TMPDIR to a writable directory");
+        }
+    }
+
+    /// Removes the abandoned directories beside `own` that belong to the same user, with their processes.
+    static void removeAbandonedSiblings(DataDirectory own) {
+        try (DirectoryStream<Path> siblings =
+                Files.newDirectoryStream(own.root().getParent(), PREFIX + "*")) {
+            UserPrincipal user = Files.getOwner(own.root());
+            for (Path sibling : siblings) {
+                if (!sibling.equals(own.root()) && isDirectoryOf(user, sibling)) {
+                    removeIfAbandoned(new DataDirectory(sibling));
+                }
+            }
+        } catch (IOException cause) {
+            LOG.debug("Failed to list the directories of other temporary clusters", cause);
+        }
+    }
+
+    private static boolean isDirectoryOf(UserPrincipal user, Path path) {
+        try {
+            return Files.isDirectory(path, NOFOLLOW_LINKS)
+                    && Files.getOwner(path, NOFOLLOW_LINKS).equals(user);
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /// Not for the process that owns the directory: closing a second channel would release its lock.
+    static void removeIfAbandoned(DataDirectory data) {
+        try {
+            if (!Files.exists(markerFile(data))) {
+                if (isOld(data.root())) {
+                    // Fails unless the directory is empty.
+                    Files.delete(data.root());
+                }
+                return;
+            }
+            try (FileChannel marker = FileChannel.open(markerFile(data), StandardOpenOption.WRITE)) {
+                if (marker.tryLock() != null && (marker.size() > 0 || isOld(data.root()))) {
+                    requireNoSupervisor(data);
+                    new TemporaryDirectory(data, marker).remove();
+                }
+            }
+        } catch (IOException | OverlappingFileLockException | ClusterException cause) {
+            LOG.debug("{} is in use or already removed", data, cause);
+        }
+    }
+
+    /// A user may have started an ordinary cluster on an abandoned directory, to look at its data.
+    private static void requireNoSupervisor(DataDirectory data) {
+        if (Files.exists(data.lockFile())) {
+            DataLock.take(data).close();
+        }
+    }
+
+    private static boolean isOld(Path directory) throws IOException {
+        return Files.getLastModifiedTime(directory)
+                .toInstant()
+                .isBefore(Instant.now().minus(CREATION_TIMEOUT));
+    }
+
+    /// Ends the processes that still use the directory, and deletes it.
+    void remove() {
+        new StrayProcesses(data).discard();
+        // Windows identifies processes only by the pid files.
+        LeftOvers.end(data, Programs.STANDARD);
+        EmbeddedDatabase.releaseSharedMemory(data.postgres());
+        SupervisorFile.read(data)
+                .filter(file -> !file.isCopiedTo(data))
+                .ifPresent(file -> SocketPlace.release(Path.of(file.socket())));
+        long deadline = System.nanoTime() + DELETE_TIMEOUT.toNanos();
+        while (true) {
+            try {
+                delete();
+                return;
+            } catch (IOException | UncheckedIOException cause) {
+                if (System.nanoTime() > deadline) {
+                    LOG.warn("Failed to delete {}; the next temporary cluster will retry: {}", data, cause.toString());
+                    return;
+                }
+                Supervisor.pause();
+            }
+        }
+    }
+
+    /// The marker is deleted last, so that an interrupted deletion can be completed by another process.
+    private void delete() throws IOException {
+        List<Path> paths;
+        try (Stream<Path> walk = Files.walk(data.root())) {
+            paths = walk.skip(1).sorted(Comparator.reverseOrder()).toList();
+        } catch (NoSuchFileException _) {
+            paths = List.of();
+        }
+        for (Path path : paths) {
+            if (!path.equals(markerFile(data))) {
+                Files.deleteIfExists(path);
+            }
+        }
+        Files.deleteIfExists(markerFile(data));
+        marker.close();
+        Files.deleteIfExists(data.root());
+    }
+
+    private static Path markerFile(DataDirectory data) {
+        return data.root().resolve(MARKER);
+    }
+}
