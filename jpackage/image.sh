@@ -71,12 +71,19 @@ build_image() {
   fresh "$images"
   lay_out
   cp -R "$work/app/." LICENSE NOTICE jpackage/launch.sh app-desktop/console/src/main/resources/monitoring "$app"
+  copy_examples
   jar_names >"$app/jars.txt"
   java_options >"$app/options.txt"
   list_third_parties
   # An archive of classes remembers the times of the JARs, and some packages keep only even seconds.
   touch -t "$(date +%Y%m%d%H%M)" "$app"/*.jar
   chmod -R u+w,go+rX,go-w "$image"
+}
+
+# Without what running an example in the checkout has left.
+copy_examples() {
+  cp -R docs/examples "$app"
+  find "$app/examples" -type d \( -name target -o -name node_modules -o -name '.*' -o -name __pycache__ \) -prune -exec rm -rf {} +
 }
 
 # The generator reads JSON with the image's Jackson.

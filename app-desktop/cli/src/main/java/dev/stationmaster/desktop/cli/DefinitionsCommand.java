@@ -99,15 +99,15 @@ final class DefinitionsCommand extends CommandGroup {
 
     /// Applies definitions without a preview, since no message can be lost.
     ///
-    /// @return what was left out of an export of RabbitMQ
+    /// @return where the cluster differs from the file, such as what was left out of an export of RabbitMQ
     static List<String> applyToEmptyCluster(ApiClient api, DefinitionsRequest request) {
         while (true) {
             try {
-                return Objects.requireNonNullElse(
-                                send(api, request).omissions(), List.<DefinitionsRequest.Omission>of())
-                        .stream()
-                        .flatMap(omission -> lines(omission).stream())
-                        .toList();
+                DefinitionsRequest.Changes result = send(api, request);
+                List<String> lines = new ArrayList<>(result.notes());
+                Objects.requireNonNullElse(result.omissions(), List.<DefinitionsRequest.Omission>of())
+                        .forEach(omission -> lines.addAll(lines(omission)));
+                return lines;
             } catch (LinkException e) {
                 if (!e.problem().code().equals(INCOMPLETE)) {
                     throw e;

@@ -7,9 +7,11 @@ import dev.stationmaster.desktop.cluster.TemporaryCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Stack;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterConsumer;
@@ -91,9 +93,12 @@ final class RunCommand implements Callable<Integer> {
         try (TemporaryCluster cluster = start.cluster()) {
             // For a signal during the start; later ones go to the command.
             Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop"));
-            Process process = program.start(start.awaitReady().environment());
+            Map<String, String> environment = start.awaitReady().environment();
+            CompletableFuture<ProcessHandle> child = new CompletableFuture<>();
+            SignalForwarding.install(child);
+            Process process = program.start(environment);
             cluster.attach(process.toHandle());
-            SignalForwarding.install(process.toHandle());
+            child.complete(process.toHandle());
             return process.waitFor();
         }
     }

@@ -9,6 +9,7 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.util.Collections;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
 /// Passes the signals that would end this process to a child instead, which keeps its cluster while it shuts down.
@@ -20,8 +21,9 @@ final class SignalForwarding {
 
     private SignalForwarding() {}
 
-    static void install(ProcessHandle child) {
-        SIGNALS.forEach((name, number) -> ProcessSignals.maybeHandle(name, () -> forward(number, child)));
+    /// Call it before the child starts, so that no signal is missed.
+    static void install(CompletableFuture<ProcessHandle> child) {
+        SIGNALS.forEach((name, number) -> ProcessSignals.maybeHandle(name, () -> forward(number, child.join())));
     }
 
     /// A terminal sends Ctrl-C to the child too, and many test runners skip their teardown at a second one. On Windows

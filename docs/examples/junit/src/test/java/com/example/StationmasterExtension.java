@@ -1,0 +1,102 @@
+package com.example;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * Runs a temporary Stationmaster cluster for the tests of a class. Register it in a static field with
+ * {@code @RegisterExtension}. It needs only JUnit 5, and {@code stationmaster} on the PATH or in STATIONMASTER_BIN.
+ */
+public final class StationmasterExtension implements BeforeAllCallback, AfterAllCallback {
+    private static final String PROGRAM = System.getenv().getOrDefault("STATIONMASTER_BIN", "stationmaster");
+
+    private final List<String> options;
+    private ExtensionContext owner;
+    private Process process;
+    private String readyLine;
+
+    /** Takes options of {@code stationmaster up --temporary}, such as {@code "--nodes", "3"}. */
+    public StationmasterExtension(String... options) {
+        this.options = List.of(options);
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) throws IOException {
+        if (owner != null) {
+            return; // A @Nested class shares the cluster.
+        }
+        List<String> command = new ArrayList<>(List.of(PROGRAM, "up", "--temporary"));
+        command.addAll(options);
+        process = start(new ProcessBuilder(command));
+        owner = context;
+        readyLine = process.inputReader(UTF_8).readLine();
+        if (readyLine == null || !readyLine.contains("\"event\":\"ready\"")) {
+            throw new IllegalStateException("Stationmaster did not start: " + readyLine);
+        }
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) throws InterruptedException {
+        if (context.equals(owner)) {
+            owner = null;
+            process.toHandle().destroy();
+            if (!process.waitFor(1, TimeUnit.MINUTES)) {
+                process.destroyForcibly();
+            }
+        }
+    }
+
+    /** The URLs of all nodes with root's credentials, separated by commas. */
+    public String natsUrl() {
+        return variable("STATIONMASTER_NATS_URL");
+    }
+
+    /** A variable that {@code stationmaster run} would set, such as STATIONMASTER_AMQP_URL. */
+    public String variable(String name) {
+        Matcher value = Pattern.compile('"' + name + "\":\"(.*?)\"[,}]").matcher(readyLine);
+        if (!value.find()) {
+            throw new IllegalArgumentException("Unknown variable " + name);
+        }
+        return value.group(1).replaceAll("\\\\([\\\\\"])", "$1");
+    }
+
+    /** Runs a {@code stationmaster} command against the cluster, and returns its output. */
+    public String run(String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(PROGRAM));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().put("STATIONMASTER_DATA", variable("STATIONMASTER_DATA"));
+        Process child = start(builder);
+        child.getOutputStream().close();
+        String output = new String(child.getInputStream().readAllBytes(), UTF_8);
+        if (child.waitFor() != 0) {
+            throw new IllegalStateException(String.join(" ", command) + " failed; see its standard error. " + output);
+        }
+        return output;
+    }
+
+    /** Copies the warnings to {@code System.err}, which build tools and IDEs capture. */
+    private static Process start(ProcessBuilder builder) throws IOException {
+        Process started = builder.start();
+        Thread copier = new Thread(() -> {
+            try (InputStream warnings = started.getErrorStream()) {
+                warnings.transferTo(System.err);
+            } catch (IOException closed) {
+                // The cluster has ended.
+            }
+        });
+        copier.setDaemon(true);
+        copier.start();
+        return started;
+    }
+}

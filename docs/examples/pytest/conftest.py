@@ -1,0 +1,47 @@
+"""A pytest fixture for a temporary Stationmaster cluster. It needs stationmaster on the PATH or in STATIONMASTER_BIN."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+
+PROGRAM = os.environ.get("STATIONMASTER_BIN", "stationmaster")
+
+
+class Cluster:
+    def __init__(self, environment: dict[str, str]) -> None:
+        # The variables that `stationmaster run` would set, such as STATIONMASTER_AMQP_URL.
+        self.environment = environment
+        self.nats_urls = environment["STATIONMASTER_NATS_URL"].split(",")
+
+    def run(self, *arguments: str) -> str:
+        """Runs a stationmaster command against the cluster, and returns its output."""
+        environment = {**os.environ, **self.environment}
+        return subprocess.check_output([PROGRAM, *arguments], env=environment, encoding="utf-8")
+
+
+@contextmanager
+def temporary_cluster(*options: str) -> Iterator[Cluster]:
+    """Takes options of `stationmaster up --temporary`, such as "--nodes", "3"."""
+    command = [PROGRAM, "up", "--temporary", *options]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, encoding="utf-8") as process:
+        try:
+            ready = json.loads(process.stdout.readline() or "{}")
+            if ready.get("event") != "ready":
+                raise RuntimeError(f"Stationmaster did not start: {ready.get('message', 'see its standard error')}")
+            yield Cluster(ready["environment"])
+        finally:
+            process.terminate()
+
+
+@pytest.fixture(scope="session")
+def stationmaster() -> Iterator[Cluster]:
+    """One cluster for all tests, with the definitions beside this file."""
+    with temporary_cluster("--definitions", str(Path(__file__).with_name("definitions.json"))) as cluster:
+        yield cluster
