@@ -79,7 +79,7 @@ record UserProgram(List<String> command) {
             if (saved.startsWith(SAVED_PREFIX)) {
                 String name = saved.substring(SAVED_PREFIX.length());
                 String value = environment.remove(saved);
-                if (value.isEmpty()) {
+                if (value == null || value.isEmpty()) {
                     environment.remove(name);
                 } else {
                     environment.put(name, value);
