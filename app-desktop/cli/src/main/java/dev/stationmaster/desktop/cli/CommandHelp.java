@@ -45,6 +45,10 @@ final class CommandHelp {
 
     /// Names the arguments and the required options, such as `stationmaster group info GROUP --station=NAME [options]`.
     static String synopsis(CommandSpec command) {
+        if (command.userObject() instanceof RunCommand) {
+            // Options after the program's name are the program's.
+            return command.qualifiedName() + " [options] -- COMMAND...";
+        }
         List<String> parts = new ArrayList<>(List.of(command.qualifiedName()));
         if (!command.subcommands().isEmpty()) {
             parts.add("COMMAND");
