@@ -348,6 +348,8 @@
         <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
         <configuration>
           <java>
+            <!-- The examples are not modules, so the root project checks them. -->
+            <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include><include>docs/examples/*/src/**/*.java</include></includes>
             <palantirJavaFormat><version>2.103.0</version><style>PALANTIR</style><formatJavadoc>false</formatJavadoc></palantirJavaFormat>
             <removeUnusedImports/>
           </java>

@@ -1,7 +1,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: [/, /.ci/linters]
+    directories: [/, /.ci/linters, /docs/examples/java, /docs/examples/junit]
     schedule: { interval: weekly }
     groups:
       patches:
@@ -13,10 +13,19 @@ updates:
       - dependency-name: 'io.zonky.test.postgres:*'
         update-types: ['version-update:semver-major']
   - package-ecosystem: npm
-    directories: [/app-desktop/system-tests/src/test/npm, /.ci/linters]
+    directories: [/app-desktop/system-tests/src/test/npm, /.ci/linters, /docs/examples/node]
     schedule: { interval: monthly }
   - package-ecosystem: pip
-    directories: [/app-desktop/system-tests/src/test/promises, /.ci/linters]
+    directories:
+      - /app-desktop/system-tests/src/test/promises
+      - /.ci/linters
+      - /docs/examples/celery
+      - /docs/examples/mqtt-sensor
+      - /docs/examples/pytest
+      - /docs/examples/python
+    schedule: { interval: monthly }
+  - package-ecosystem: gomod
+    directory: /docs/examples/go
     schedule: { interval: monthly }
   - package-ecosystem: github-actions
     directory: /

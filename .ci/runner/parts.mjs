@@ -76,6 +76,7 @@ export const PARTS = [
   },
   { name: "mqtt", classes: ["MosquittoComparisonTest", "MosquittoBridgeTest", "MqttClientsTest"], tools: ["mosquitto", "paho"] },
   { name: "amqp", classes: ["AmqpDifferentialTest", "AmqpFrameworksTest", "AmqpExpiryFaultsTest"], tools: ["rabbitmq", "celery", "spring-amqp"] },
+  { name: "examples", classes: ["ExampleProjectsTest", "TestFixtureExamplesTest"], tools: ["example-toolchains"] },
   {
     name: "packages",
     commands: {

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Everything that the manual refers to exists, and so does every page that the code refers to.
 class ManualReferencesTest {
-    private static final Set<String> GENERATED_DIRECTORIES = Set.of("target", "node_modules", ".git", "fixtures");
+    private static final Set<String> GENERATED_DIRECTORIES =
+            Set.of("target", "node_modules", ".venv", ".git", "fixtures");
     private static final Pattern SOURCE_FILE = Pattern.compile("[^.]+|.+\\.(java|[cm]?js|py|sh|cmd|yml|xml|sql)");
     private static final Pattern VARIABLE = Pattern.compile("\\b(?:STATIONMASTER|REST_GW)_[A-Z_]*[A-Z]");
     private static final Pattern PAGE_REFERENCE = Pattern.compile("[\\w./-]*\\w\\.md\\b(?:#[a-z0-9-]+)?");

@@ -1,0 +1,207 @@
+package dev.stationmaster.desktop.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.testing.Checkout;
+import dev.stationmaster.testing.LongRunOnly;
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+import tools.jackson.databind.JsonNode;
+
+/// Installs a copy of each example project from the real registries and runs it, with the commands of the README.
+@NeedsPosix
+@UsesSharedClusters
+class ExampleProjectsTest {
+    private static final Path EXAMPLES = Checkout.path("docs/examples/");
+
+    /// These start clusters of their own, in `TestFixtureExamplesTest`.
+    private static final List<String> TEST_FIXTURES = List.of("junit", "pytest");
+
+    /// What running an example in place leaves in its directory.
+    private static final Set<String> GENERATED = Set.of("node_modules", "target", ".venv", "__pycache__");
+
+    /// @param station where `group` consumes
+    /// @param output lines that it prints, in this order
+    record Project(String name, String station, String group, List<String> output) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    static final List<Project> PROJECTS = List.of(
+            new Project(
+                    "node",
+                    "example-orders",
+                    "billing",
+                    List.of(
+                            "billed order 1: 25 EUR",
+                            "rejected order 2: amount is not a number",
+                            "billed order 3: 40 EUR")),
+            new Project(
+                    "python",
+                    "example-signups",
+                    "mailer",
+                    List.of(
+                            "welcomed ada@example.com",
+                            "will retry grace@example.com: the mail server is busy",
+                            "welcomed grace@example.com")),
+            new Project(
+                    "java",
+                    "example-payments",
+                    "ledger",
+                    List.of("ignored duplicate 25 EUR from Ada", "booked 25 EUR from Ada", "booked 40 EUR from Grace")),
+            new Project(
+                    "go",
+                    "example-shipments",
+                    "tracking",
+                    List.of("parcel P-1 was packed", "parcel P-1 was shipped", "parcel P-1 was delivered")),
+            new Project(
+                    "celery",
+                    "example-invoices",
+                    "amqp",
+                    List.of("invoiced Ada for 25 EUR in attempt 2", "invoiced Grace for 40 EUR in attempt 2")),
+            new Project(
+                    "mqtt-sensor",
+                    "mqtt",
+                    "mqtt-example-dashboard",
+                    List.of(
+                            "sensor published 22.0",
+                            "dashboard received 21.5 on example-sensors/kitchen/temperature",
+                            "dashboard received 22.0 on example-sensors/kitchen/temperature")));
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void everyProjectHasATestAndARowInTheReadme() throws IOException {
+        List<String> tested = Stream.concat(PROJECTS.stream().map(Project::name), TEST_FIXTURES.stream())
+                .toList();
+        try (Stream<Path> entries = Files.list(EXAMPLES)) {
+            assertThat(entries.filter(Files::isDirectory)
+                            .map(entry -> entry.getFileName().toString()))
+                    .containsExactlyInAnyOrderElementsOf(tested);
+        }
+        for (String name : tested) {
+            assertThat(documentedCommands(name).run()).isNotBlank();
+        }
+    }
+
+    @LongRunOnly
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    @ParameterizedTest
+    @FieldSource("PROJECTS")
+    void installsAndRunsAsDocumented(Project project) throws IOException {
+        Commands commands = documentedCommands(project.name());
+        copyProject(EXAMPLES.resolve(project.name()));
+        if (Files.exists(directory.resolve("requirements.txt"))) {
+            succeeds("python3 -m venv .venv", Map.of());
+        }
+        succeeds(commands.install(), Map.of());
+        if (Files.exists(directory.resolve("go.mod"))) {
+            assertThat(succeeds("gofmt -d . && go vet ./...", Map.of())).isEmpty();
+        }
+
+        RunningCluster cluster = SharedClusters.singleNode();
+        // The second run finds the stations, groups and sessions of the first.
+        for (int run = 1; run <= 2; run++) {
+            assertThat(succeeds(commands.run(), environment(cluster, "memphis")).lines())
+                    .as("output of run %d", run)
+                    .containsSubsequence(project.output());
+            awaitNoLag(cluster, project);
+        }
+
+        Product.Result refused = shell(commands.run(), environment(cluster, "wrong-password"));
+        assertThat(refused.exit()).as(refused.out()).isNotZero();
+        assertThat(refused.out() + refused.err()).containsPattern("(?i)authori[sz]|ACCESS_REFUSED|password");
+    }
+
+    private static void awaitNoLag(RunningCluster cluster, Project project) {
+        Awaitility.await("acknowledgements of " + project)
+                .atMost(Duration.ofMinutes(1))
+                .pollInSameThread()
+                .untilAsserted(() -> {
+                    JsonNode group = cluster.run("group", "info", project.group(), "--station", project.station())
+                            .json();
+                    assertThat(group.findPath("lag").asLong(-1)).as("%s", group).isZero();
+                });
+    }
+
+    private static Map<String, String> environment(RunningCluster cluster, String password) {
+        return new HashMap<>(Map.of(
+                "STATIONMASTER_HOST", "127.0.0.1",
+                "STATIONMASTER_PORT", "" + cluster.clientPort(1),
+                "STATIONMASTER_PASSWORD", password,
+                "STATIONMASTER_NATS_URL", "nats://127.0.0.1:" + cluster.clientPort(1),
+                "STATIONMASTER_MQTT_URL", "mqtt://127.0.0.1:" + cluster.protocolPort(1, "mqtt"),
+                "STATIONMASTER_AMQP_URL", "amqp://root:" + password + "@127.0.0.1:" + cluster.protocolPort(1, "amqp")));
+    }
+
+    private record Commands(String install, String run) {}
+
+    /// Reads the last two cells of the project's row.
+    private static Commands documentedCommands(String name) throws IOException {
+        Matcher row = Pattern.compile("(?m)^\\| \\[" + name + "].*\\| (?:`(.+)` )?\\| `(.+)` \\|$")
+                .matcher(Files.readString(EXAMPLES.resolve("README.md")));
+        assertThat(row.find()).as("the README has a row for %s", name).isTrue();
+        return new Commands(row.group(1), row.group(2));
+    }
+
+    private void copyProject(Path source) throws IOException {
+        Files.walkFileTree(source, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) throws IOException {
+                if (GENERATED.contains(path.getFileName().toString())) {
+                    return FileVisitResult.SKIP_SUBTREE;
+                }
+                Files.createDirectories(directory.resolve(source.relativize(path)));
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) throws IOException {
+                Files.copy(path, directory.resolve(source.relativize(path)));
+                return FileVisitResult.CONTINUE;
+            }
+        });
+    }
+
+    /// Returns the standard output.
+    private String succeeds(String script, Map<String, String> environment) {
+        Product.Result result = shell(script, environment);
+        assertThat(result.exit())
+                .as("%s%n%s%s", script, result.out(), result.err())
+                .isZero();
+        // Some builds of Maven reset the terminal's colors even in quiet mode.
+        return result.out().replace("\033[0m", "");
+    }
+
+    /// Runs a script in the copy, in its virtual environment if it has one.
+    private Product.Result shell(String script, Map<String, String> environment) {
+        List<String> command = new ArrayList<>(List.of("env"));
+        environment.forEach((name, value) -> command.add(name + "=" + value));
+        String setup = "cd \"$1\"; unset NODE_PATH; if [ -d .venv ]; then . .venv/bin/activate; fi\n";
+        command.addAll(List.of("sh", "-ec", setup + script, "sh", directory.toString()));
+        return Product.run(Duration.ofMinutes(10), command);
+    }
+}
