@@ -61,6 +61,7 @@ async def main() -> None:
         username=os.environ.get("STATIONMASTER_USER", "root"),
         password=os.environ.get("STATIONMASTER_PASSWORD", "memphis"),
     )
+    # The SDK would retry an unreachable broker forever.
     await asyncio.wait_for(connecting, timeout=30)
     try:
         await sign_up(memphis)
