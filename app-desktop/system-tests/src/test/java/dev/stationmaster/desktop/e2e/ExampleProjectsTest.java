@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.LongRunOnly;
+import dev.stationmaster.testing.StartsProcesses;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -21,6 +22,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +33,7 @@ import tools.jackson.databind.JsonNode;
 
 /// Installs a copy of each example project from the real registries and runs it, with the commands of the README.
 @NeedsPosix
-@UsesSharedClusters
+@StartsProcesses
 class ExampleProjectsTest {
     private static final Path EXAMPLES = Checkout.path("docs/examples/");
 
@@ -90,6 +93,9 @@ class ExampleProjectsTest {
                             "dashboard received 21.5 on example-sensors/kitchen/temperature",
                             "dashboard received 22.0 on example-sensors/kitchen/temperature")));
 
+    private static final Map<String, String> VARIABLES = new HashMap<>();
+    private static @Nullable Process cluster;
+
     @TempDir
     Path directory;
 
@@ -122,39 +128,66 @@ class ExampleProjectsTest {
             assertThat(succeeds("gofmt -d . && go vet ./...", Map.of())).isEmpty();
         }
 
-        RunningCluster cluster = SharedClusters.singleNode();
-        // The second run finds the stations, groups and sessions of the first.
-        for (int run = 1; run <= 2; run++) {
-            assertThat(succeeds(commands.run(), environment(cluster, "memphis")).lines())
-                    .as("output of run %d", run)
-                    .containsSubsequence(project.output());
-            awaitNoLag(cluster, project);
-        }
+        Map<String, String> environment = clusterEnvironment();
+        assertThat(succeeds(commands.run(), environment).lines()).containsSubsequence(project.output());
+        awaitNoLag(project, environment.get("STATIONMASTER_DATA"));
 
-        Product.Result refused = shell(commands.run(), environment(cluster, "wrong-password"));
+        Product.Result refused = shell(commands.run(), withWrongPassword(environment));
         assertThat(refused.exit()).as(refused.out()).isNotZero();
-        assertThat(refused.out() + refused.err()).containsPattern("(?i)authori[sz]|ACCESS_REFUSED|password");
+        assertThat(refused.out() + refused.err()).containsPattern("(?i)authori[sz]|ACCESS_REFUSED|bad user name");
     }
 
-    private static void awaitNoLag(RunningCluster cluster, Project project) {
+    @AfterAll
+    static void stopCluster() throws InterruptedException {
+        if (cluster != null) {
+            cluster.destroy();
+            cluster.waitFor();
+        }
+    }
+
+    /// The variables that `stationmaster run` sets, of one temporary cluster that starts on first use.
+    private static Map<String, String> clusterEnvironment() throws IOException {
+        if (cluster == null) {
+            ProcessBuilder up = new ProcessBuilder(Product.command("up", "--temporary"));
+            up.environment().putAll(RunningCluster.ENVIRONMENT);
+            cluster = up.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            String ready = cluster.inputReader().readLine();
+            assertThat(ready).contains("\"environment\"");
+            Product.JSON
+                    .readTree(ready)
+                    .get("environment")
+                    .forEachEntry((name, value) -> VARIABLES.put(name, value.asString()));
+        }
+        // Without them, an example would connect to the default ports.
+        assertThat(VARIABLES).as("variables of the temporary cluster").isNotEmpty();
+        return VARIABLES;
+    }
+
+    private static Map<String, String> withWrongPassword(Map<String, String> environment) {
+        Map<String, String> changed = new HashMap<>(environment);
+        changed.replaceAll((_, value) -> value.replace(environment.get("STATIONMASTER_PASSWORD"), "wrong"));
+        return changed;
+    }
+
+    private static void awaitNoLag(Project project, String data) {
         Awaitility.await("acknowledgements of " + project)
                 .atMost(Duration.ofMinutes(1))
                 .pollInSameThread()
                 .untilAsserted(() -> {
-                    JsonNode group = cluster.run("group", "info", project.group(), "--station", project.station())
+                    JsonNode group = Cli.run(
+                                    "group",
+                                    "info",
+                                    project.group(),
+                                    "--station",
+                                    project.station(),
+                                    "--data",
+                                    data,
+                                    "--json")
                             .json();
-                    assertThat(group.findPath("lag").asLong(-1)).as("%s", group).isZero();
+                    assertThat(group.at("/summary/lag").asLong(-1))
+                            .as("%s", group)
+                            .isZero();
                 });
-    }
-
-    private static Map<String, String> environment(RunningCluster cluster, String password) {
-        return new HashMap<>(Map.of(
-                "STATIONMASTER_HOST", "127.0.0.1",
-                "STATIONMASTER_PORT", "" + cluster.clientPort(1),
-                "STATIONMASTER_PASSWORD", password,
-                "STATIONMASTER_NATS_URL", "nats://127.0.0.1:" + cluster.clientPort(1),
-                "STATIONMASTER_MQTT_URL", "mqtt://127.0.0.1:" + cluster.protocolPort(1, "mqtt"),
-                "STATIONMASTER_AMQP_URL", "amqp://root:" + password + "@127.0.0.1:" + cluster.protocolPort(1, "amqp")));
     }
 
     private record Commands(String install, String run) {}

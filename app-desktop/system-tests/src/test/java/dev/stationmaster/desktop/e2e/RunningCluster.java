@@ -35,7 +35,7 @@ final class RunningCluster implements AutoCloseable {
 
     /// Long timeouts, so that a starved machine causes no elections and failed logins. C1 only, because a cluster of a
     /// test ends before C2 pays off.
-    private static final Map<String, String> ENVIRONMENT = Map.of(
+    static final Map<String, String> ENVIRONMENT = Map.of(
             "STATIONMASTER_ELECTION_TIMEOUT_MS", "1000",
             "STATIONMASTER_LOGIN_TIMEOUT_MS", "30000",
             "STATIONMASTER_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1");
