@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.gateway.api.BackupEndpoints;
+import dev.stationmaster.gateway.contract.ClusterDefinitions;
 import dev.stationmaster.gateway.contract.DefinitionsRequest;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import java.nio.file.Path;
@@ -32,7 +33,14 @@ final class DefinitionsCommand extends CommandGroup {
     @Command(name = "export", mixinStandardHelpOptions = true, description = "Print the cluster's definitions.")
     int export(@Mixin Remote remote) {
         try (ApiClient api = remote.connect()) {
-            JsonNode definitions = DefinitionsFile.toTree(api.send(BackupEndpoints.EXPORT_DEFINITIONS.call()));
+            ClusterDefinitions exported = api.send(BackupEndpoints.EXPORT_DEFINITIONS.call());
+            if (exported.groupsUnknownIn() != null) {
+                Output.stderr()
+                        .printNotice("the export may lack the order and retry settings of groups in "
+                                + String.join(", ", exported.groupsUnknownIn())
+                                + "; repeat it when every partition has a leader");
+            }
+            JsonNode definitions = DefinitionsFile.toTree(exported);
             if (remote.json()) {
                 Output.stdout().printJson(definitions);
             } else {
@@ -99,15 +107,15 @@ final class DefinitionsCommand extends CommandGroup {
 
     /// Applies definitions without a preview, since no message can be lost.
     ///
-    /// @return what was left out of an export of RabbitMQ
+    /// @return where the cluster differs from the file, such as what was left out of an export of RabbitMQ
     static List<String> applyToEmptyCluster(ApiClient api, DefinitionsRequest request) {
         while (true) {
             try {
-                return Objects.requireNonNullElse(
-                                send(api, request).omissions(), List.<DefinitionsRequest.Omission>of())
-                        .stream()
-                        .flatMap(omission -> lines(omission).stream())
-                        .toList();
+                DefinitionsRequest.Changes result = send(api, request);
+                List<String> lines = new ArrayList<>(result.notes());
+                Objects.requireNonNullElse(result.omissions(), List.<DefinitionsRequest.Omission>of())
+                        .forEach(omission -> lines.addAll(lines(omission)));
+                return lines;
             } catch (LinkException e) {
                 if (!e.problem().code().equals(INCOMPLETE)) {
                     throw e;
