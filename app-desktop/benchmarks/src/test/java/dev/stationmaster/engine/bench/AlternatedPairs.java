@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 
 /// Takes a measurement on this broker and on a peer in turn, and prints each pair and the medians.
 record AlternatedPairs(String peer, int pairs) {
-    /// Pair 0 warms both brokers up and is not counted. The broker that goes first changes with each pair.
+    /// Pair 0 is the cold one, and is not part of the medians. The broker that goes first changes with each pair.
     void run(String unit, Callable<Double> ours, Callable<Double> theirs) throws Exception {
         List<Callable<Double>> sides = List.of(ours, theirs);
         double[][] values = new double[2][pairs];
@@ -18,7 +18,7 @@ record AlternatedPairs(String peer, int pairs) {
                 int side = (pair + turn) % 2;
                 taken[side] = sides.get(side).call();
             }
-            print(pair == 0 ? "warm-up" : "pair " + pair, taken[0], taken[1], taken[0] / taken[1], unit);
+            print(pair == 0 ? "cold" : "pair " + pair, taken[0], taken[1], taken[0] / taken[1], unit);
             if (pair > 0) {
                 values[0][pair - 1] = taken[0];
                 values[1][pair - 1] = taken[1];

@@ -3,7 +3,7 @@ package dev.stationmaster.engine.bench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /// The works of the table, in rounds that alternate between the servers. Exit code 1 when a floor is missed.
 public final class Compare {
@@ -11,10 +11,14 @@ public final class Compare {
 
     private final Lab lab;
     private final Report report;
+    private final Summary summary;
 
     private Compare(Lab lab) {
         this.lab = lab;
-        this.report = new Report(System.out, lab.options().speedFloors());
+        Options options = lab.options();
+        // The floors are set for a disk without a delay.
+        this.report = new Report(System.out, options.speedFloors() && options.fsyncDelayMillis() == 0);
+        this.summary = new Summary(ServerKind.isStationmaster(options.against()) ? "the other build" : "nats-server");
     }
 
     public static void main(String[] words) throws Exception {
@@ -39,52 +43,88 @@ public final class Compare {
     }
 
     private boolean run(List<Work> works) throws Exception {
+        Options options = lab.options();
         String disk = Disk.requireReal(lab.folder());
+        String fsync = describeFsync(Disk.flushMicros(lab.folder()), options.fsyncDelayMillis());
         System.out.printf(
-                "%s beside stationmaster, %d cores, JDK %s; both stores on %s in one folder, flush %s µs;"
-                        + " %d alternated rounds, medians;%n  throughput by: %s; single publishes, latency and management by the"
-                        + " Java client%n",
-                referenceVersion(lab.options().against()),
+                """
+                ours: %s; shared server: %s
+                reference: %s
+                %d cores, JDK %s, both stores on %s; %s
+                medians of %d alternated rounds at scale %s; throughput client: %s
+                """,
+                describe(options.program()),
+                options.isBare() ? "the bare broker" : "a cluster of up",
+                describe(options.against()),
                 Runtime.getRuntime().availableProcessors(),
                 Runtime.version(),
                 disk,
-                Figures.text(Disk.flushMicros(lab.folder())),
-                lab.options().rounds(),
+                fsync,
+                options.rounds(),
+                options.scale(),
                 lab.driver(true).title());
+        long start = System.nanoTime();
         for (Work work : works) {
             System.out.printf("%n%s%n", wrapped(work.name() + ": " + work.what()));
-            report.print(work, rounds(work));
+            try {
+                measure(work);
+            } catch (Exception e) {
+                e.printStackTrace();
+                report.fail(work, e);
+                lab.stopShared();
+            }
+            System.out.printf("  %.0f s since the start%n", (System.nanoTime() - start) / 1e9);
         }
+        System.out.printf("%nSummary; %s%n", fsync);
+        summary.print(System.out);
         return report.allHold();
     }
 
-    private Report.Rounds rounds(Work work) throws Exception {
-        Report.Rounds rounds = new Report.Rounds();
+    /// The servers inherit the delay from this process, so its own fsync shows whether they have it.
+    ///
+    /// @throws IllegalArgumentException if the delay is not in effect
+    static String describeFsync(double micros, int delayMillis) {
+        String measured = "an fsync takes " + Figures.text(micros) + " µs";
+        if (micros < delayMillis * 1_000) {
+            throw new IllegalArgumentException("--fsync-delay is " + delayMillis + " ms, but " + measured
+                    + ". Run the comparison with ./bench, which adds the delay");
+        }
+        return delayMillis == 0 ? measured : measured + ", with " + delayMillis + " ms added on both sides";
+    }
+
+    private void measure(Work work) throws Exception {
         boolean withFsync = work.comparesFsync()
                 && !ServerKind.isStationmaster(lab.options().against());
         List<ServerKind> kinds =
                 withFsync ? List.of(ServerKind.values()) : List.of(ServerKind.REFERENCE, ServerKind.OURS);
-        int first = work.warmsUp() ? 0 : 1;
-        for (int i = first; i <= lab.options().rounds(); i++) {
-            lab.onRound(i);
+        Report.Rounds cold = new Report.Rounds();
+        Report.Rounds warm = new Report.Rounds();
+        work.prepare(lab, kinds);
+        for (int round = work.warmsUp() ? 0 : 1; round <= lab.options().rounds(); round++) {
+            lab.onRound(round);
             for (ServerKind kind : kinds) {
                 // What one server left unwritten is not the other's business.
                 Disk.writeBack(lab.folder());
-                Map<String, Double> figures = work.round(lab, kind);
-                if (i > 0) {
-                    rounds.add(kind, figures);
-                }
+                (round == 0 ? cold : warm).add(kind, work.round(lab, kind));
             }
         }
-        return rounds;
+        report.print(work, warm);
+        report.printCold(cold);
+        summary.add(work, cold, warm);
     }
 
     private static String wrapped(String text) {
         return text.replaceAll("(.{1,108})( |$)", "$1\n  ").strip();
     }
 
-    private static String referenceVersion(Path program) throws IOException {
+    private static String describe(Path program) throws IOException {
         Process process = new ProcessBuilder(program.toString(), "--version").start();
-        return program + " (" + new String(process.getInputStream().readAllBytes()).strip() + ")";
+        String version = new String(process.getInputStream().readAllBytes()).strip();
+        String[] built = program.resolveSibling("target/run").toFile().list();
+        if (built == null) {
+            return program + " (" + version + ")";
+        }
+        boolean isTrained = Stream.of(built).anyMatch(file -> file.endsWith(".aot"));
+        return program + " (" + version + (isTrained ? ", with" : ", WITHOUT") + " an AOT cache)";
     }
 }

@@ -32,13 +32,18 @@ final class CoreWork implements Work {
     }
 
     @Override
+    public List<Headline> headlines() {
+        return List.of(new Headline("messages/s", "publish and subscribe, not stored (messages/s)"));
+    }
+
+    @Override
     public Map<String, Double> round(Lab lab, ServerKind kind) throws Exception {
         Server server = lab.shared(kind);
         int messages = lab.messages(3_000_000);
         AtomicLong taken = new AtomicLong();
         Map<String, Double> figures = new LinkedHashMap<>();
-        try (RawClient publisher = new RawClient(server.port());
-                RawClient subscriber = new RawClient(server.port())) {
+        try (RawClient publisher = server.connect();
+                RawClient subscriber = server.connect()) {
             subscriber.readWaitMax(30_000);
             subscriber.subscribe("core.bench", 1);
             // The subscription is there when a request over the same connection has been answered.

@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 
 /// The file system below both stores.
@@ -14,6 +15,7 @@ final class Disk {
     private static final int BLOCK = 4096;
     private static final int BLOCKS = 256;
     private static final int FLUSHES = 500;
+    private static final long FLUSH_NANOS_MAX = 500_000_000;
 
     private Disk() {}
 
@@ -47,12 +49,13 @@ final class Disk {
             channel.write(ByteBuffer.allocate(BLOCK * BLOCKS));
             channel.force(true);
             ByteBuffer block = ByteBuffer.allocateDirect(BLOCK);
-            double[] micros = new double[FLUSHES];
-            for (int i = 0; i < FLUSHES; i++) {
+            List<Double> micros = new ArrayList<>();
+            long deadline = System.nanoTime() + FLUSH_NANOS_MAX;
+            for (int i = 0; i < FLUSHES && System.nanoTime() - deadline < 0; i++) {
                 channel.write(block.clear(), (long) (i % BLOCKS) * BLOCK);
                 long start = System.nanoTime();
                 channel.force(false);
-                micros[i] = (System.nanoTime() - start) / 1e3;
+                micros.add((System.nanoTime() - start) / 1e3);
             }
             return Figures.median(micros);
         }

@@ -31,6 +31,11 @@ final class FanOutWork implements Work {
     }
 
     @Override
+    public List<Headline> headlines() {
+        return List.of(new Headline("deliveries/s", "fan-out to ten consumers (deliveries/s)"));
+    }
+
+    @Override
     public boolean comparesFsync() {
         return true;
     }

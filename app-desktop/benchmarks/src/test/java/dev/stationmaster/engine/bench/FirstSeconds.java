@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /// How a new cluster of three begins, alternated with another build: CPU time of all its processes until it is ready,
@@ -59,19 +58,16 @@ public final class FirstSeconds {
 
     private static Start start(Path program, Path store) throws Exception {
         Path folder = Files.createTempDirectory(Files.createDirectories(store), "first-");
-        String data = folder.resolve("data").toString();
-        IdleCluster.Started cluster = IdleCluster.start(
-                List.of(program.toString(), "up", "--nodes", "3", "--json", "--ports", "auto", "--data", data));
-        double cpuSeconds = cpuSeconds(cluster.process().toHandle());
-        JsonNode nodes = cluster.ready().get("nodes");
-        int port = Integer.parseInt(nodes.get(0).get("client").asString().replaceAll(".*:", ""));
-        try (RawClient client = new RawClient(port, ",\"user\":\"root\",\"pass\":\"memphis\"")) {
+        UpCluster cluster = UpCluster.start(program, folder.resolve("data"), 3);
+        double cpuSeconds = ProcessCounters.cpuSeconds(cluster.processes());
+        JsonNode nodes = cluster.nodes();
+        try (RawClient client = new RawClient(UpCluster.port(nodes.get(0).get("client")), UpCluster.LOGIN)) {
             double publishMillis = publishMillis(client);
             long begun = System.nanoTime();
             new RawPublisher(client, new AtomicLong()).publish("first", Streams.payload(1024), MESSAGES, WINDOW);
             return new Start(cpuSeconds, publishMillis, MESSAGES * 1e9 / (System.nanoTime() - begun), megabytes(nodes));
         } finally {
-            IdleCluster.stop(cluster.process());
+            cluster.stop();
             IdleCluster.remove(folder);
         }
     }
@@ -102,17 +98,10 @@ public final class FirstSeconds {
         }
     }
 
-    private static double cpuSeconds(ProcessHandle supervisor) {
-        return Stream.concat(Stream.of(supervisor), supervisor.descendants())
-                .flatMap(process -> process.info().totalCpuDuration().stream())
-                .mapToDouble(time -> time.toMillis() / 1e3)
-                .sum();
-    }
-
     private static double megabytes(JsonNode nodes) throws IOException {
         long kilobytes = 0;
         for (JsonNode node : nodes) {
-            kilobytes += IdleCluster.kilobytes(node.get("pid").asLong(), "Rss:");
+            kilobytes += IdleCluster.kilobytes(node.get("pid"), "Rss:");
         }
         return kilobytes / 1024.0 / nodes.size();
     }

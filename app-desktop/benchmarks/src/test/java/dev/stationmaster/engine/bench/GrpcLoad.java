@@ -22,8 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Publishes through `PublishStream` with a window of unanswered messages, and prints the rate. The first request,
-/// which
-/// logs in and creates the station, is not measured.
+/// which logs in and creates the station, is not measured.
 ///
 /// Arguments: `HOST PORT USER PASSWORD STATION MESSAGES SIZE WINDOW [BATCH]`. A request has `BATCH` messages, by
 /// default one.
@@ -61,37 +60,54 @@ public final class GrpcLoad extends ClientCall.Listener<PublishResponse> {
         int size = Integer.parseInt(arguments[6]);
         int window = Integer.parseInt(arguments[7]);
         int batch = arguments.length == 9 ? Integer.parseInt(arguments[8]) : 1;
-        long requests = Math.ceilDiv(Long.parseLong(arguments[5]), batch);
+        long messages = Math.ceilDiv(Long.parseLong(arguments[5]), batch) * batch;
+        var address = new InetSocketAddress(arguments[0], Integer.parseInt(arguments[1]));
+        double seconds = run(address, arguments[2], arguments[3], request(arguments[4], size, batch), messages, window);
+        System.out.printf(
+                Locale.ROOT,
+                "%d messages of %d bytes in %.2f s, window %d, batch %d: %.0f messages/s%n",
+                messages,
+                size,
+                seconds,
+                window,
+                batch,
+                messages / seconds);
+    }
+
+    static PublishRequest request(String station, int size, int batch) {
         Message message = Message.newBuilder()
                 .setPayload(ByteString.copyFrom(new byte[size]))
                 .build();
-        PublishRequest request = PublishRequest.newBuilder()
-                .setStation(arguments[4])
+        return PublishRequest.newBuilder()
+                .setStation(station)
                 .addAllMessages(Collections.nCopies(batch, message))
                 .build();
-        ManagedChannel channel = NettyChannelBuilder.forAddress(
-                        new InetSocketAddress(arguments[0], Integer.parseInt(arguments[1])))
+    }
+
+    /// Repeats the request, and returns the seconds until the last response.
+    ///
+    /// @param messages a multiple of those in the request
+    static double run(
+            InetSocketAddress address,
+            String user,
+            String password,
+            PublishRequest request,
+            long messages,
+            int window) {
+        int batch = request.getMessagesCount();
+        ManagedChannel channel = NettyChannelBuilder.forAddress(address)
                 .usePlaintext()
                 .directExecutor()
                 .build();
         try {
-            GrpcLoad load = new GrpcLoad(channel, request, requests, Math.max(1, window / batch));
-            double seconds = (double) load.run(arguments[2], arguments[3]) / TimeUnit.SECONDS.toNanos(1);
-            System.out.printf(
-                    Locale.ROOT,
-                    "%d messages of %d bytes in %.2f s, window %d, batch %d: %.0f messages/s%n",
-                    requests * batch,
-                    size,
-                    seconds,
-                    window,
-                    batch,
-                    requests * batch / seconds);
+            GrpcLoad load = new GrpcLoad(channel, request, messages / batch, Math.max(1, window / batch));
+            return (double) load.publish(user, password) / TimeUnit.SECONDS.toNanos(1);
         } finally {
             channel.shutdownNow();
         }
     }
 
-    private long run(String user, String password) {
+    private long publish(String user, String password) {
         Metadata metadata = new Metadata();
         metadata.put(
                 Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),

@@ -74,10 +74,11 @@ public final class KeyOrderRates {
         }
         System.out.printf(
                 Locale.ROOT,
-                "%d workers of %d ms, %,d keys, %d replicas, %d rounds: median (range)%n",
+                "%d workers of %d ms, %,d keys, %s, %d replicas, %d rounds: median (range)%n",
                 WORKERS,
                 WORK_MILLIS,
                 KEYS,
+                server.up().isPresent() ? "a cluster of up" : "the bare broker",
                 server.nodeCount(),
                 lab.options().rounds());
         rates.forEach((mode, values) -> print(mode.title + ", messages/s", values, ""));
@@ -118,7 +119,7 @@ public final class KeyOrderRates {
                     .metadata(mode.metadata)
                     .build());
             while (clients.size() < WORKERS) {
-                clients.add(new RawClient(server.port()));
+                clients.add(server.connect());
             }
             AtomicInteger left = new AtomicInteger(messages);
             CompletableFuture<Void> done = new CompletableFuture<>();

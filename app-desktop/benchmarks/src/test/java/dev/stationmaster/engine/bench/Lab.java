@@ -18,6 +18,7 @@ final class Lab implements AutoCloseable {
     /// All that were ever started; also read by the hook that ends them with this process.
     private final List<Server> started = new CopyOnWriteArrayList<>();
 
+    private boolean sharesUp;
     private int stores;
     private int round;
 
@@ -49,18 +50,29 @@ final class Lab implements AutoCloseable {
         return options.messages() > 0 ? options.messages() : Math.max(20, (int) (own * options.scale()));
     }
 
-    /// For a workload that publishes at full speed. A server that fsyncs each message gets a twentieth of the messages.
+    /// For a workload that publishes at full speed. A server that fsyncs each message gets a twentieth of the messages,
+    /// and fewer with a delay: 1 ms is about five undelayed fsyncs.
     int messages(int own, ServerKind kind) {
-        return messages(kind == ServerKind.REFERENCE_FSYNC ? own / 20 : own);
+        return messages(kind == ServerKind.REFERENCE_FSYNC ? own / 20 / (1 + 5 * options.fsyncDelayMillis()) : own);
     }
 
-    boolean isWarmUpRound() {
-        return round == 0;
+    /// For a workload that waits for an fsync after each message.
+    int sequentialMessages(int own) {
+        return messages(own / (1 + options.fsyncDelayMillis()));
+    }
+
+    boolean isFirstWarmRound() {
+        return round == 1;
     }
 
     /// Waits as long, less where the caller only tries.
     void settle(double seconds) throws InterruptedException {
-        TimeUnit.MILLISECONDS.sleep((long) (seconds * 1000 * Math.min(1, options.scale())));
+        TimeUnit.MILLISECONDS.sleep((long) (scaled(seconds) * 1000));
+    }
+
+    /// The length of a wait under `--scale`.
+    double scaled(double seconds) {
+        return seconds * Math.min(1, options.scale());
     }
 
     /// How a work speaks to a server, unless the caller wants one client everywhere.
@@ -74,32 +86,52 @@ final class Lab implements AutoCloseable {
         return shared(kind, 1);
     }
 
-    /// The shared server or cluster. Those of another size are stopped first.
+    /// The shared server or cluster. Stationmaster is a cluster of `up`, unless the caller chose the bare broker.
     Server shared(ServerKind kind, int nodes) throws Exception {
-        if (running.values().stream().anyMatch(server -> server.nodeCount() != nodes)) {
+        return shared(kind, nodes, !options.isBare());
+    }
+
+    /// The same for a workload that needs `up`.
+    Server sharedUp(ServerKind kind, int nodes) throws Exception {
+        return shared(kind, nodes, true);
+    }
+
+    /// Shared servers of another size or type are stopped first.
+    private Server shared(ServerKind kind, int nodes, boolean isUp) throws Exception {
+        if (isUp != sharesUp || running.values().stream().anyMatch(server -> server.nodeCount() != nodes)) {
             stopShared();
         }
+        sharesUp = isUp;
         Server server = running.get(kind);
         if (server == null) {
-            server = launch(kind, newStore(kind), nodes);
+            server = launch(kind, newStore(kind), nodes, isUp);
             running.put(kind, server);
             Ready.await(server, "ready");
         }
         return server;
     }
 
-    /// A server with an empty store; the shared ones end first, so that only it uses the machine.
+    /// A nats-server or bare broker with an empty store; the shared ones end first, so that only it uses the machine.
     Server fresh(ServerKind kind) throws Exception {
         return start(kind, newStore(kind));
     }
 
     Server start(ServerKind kind, Path store) throws Exception {
         stopShared();
-        return launch(kind, store, 1);
+        return launch(kind, store, 1, false);
     }
 
-    private Server launch(ServerKind kind, Path store, int nodes) throws IOException {
-        Server server = Server.start(kind, options.program(kind), store, nodes);
+    /// Starts `up` or nats-server on the store that the last call with this name left. The shared servers end first.
+    Server restartUp(ServerKind kind, String name, int nodes) throws Exception {
+        stopShared();
+        return launch(kind, folder.resolve(kind.title() + "-" + name), nodes, true);
+    }
+
+    private Server launch(ServerKind kind, Path store, int nodes, boolean isUp) throws IOException {
+        Path program = options.program(kind);
+        Server server = isUp && ServerKind.isStationmaster(program)
+                ? Server.startUp(kind, program, store, nodes)
+                : Server.start(kind, program, store, nodes);
         started.add(server);
         return server;
     }
@@ -110,6 +142,8 @@ final class Lab implements AutoCloseable {
             for (Server server : started) {
                 server.kill();
             }
+            // A cluster of `up` that is still starting is not in the list.
+            ProcessHandle.current().children().forEach(ProcessHandle::destroy);
             delete(folder);
         } catch (IOException | InterruptedException e) {
             System.err.println("left behind in " + folder + ": " + e);
@@ -120,7 +154,7 @@ final class Lab implements AutoCloseable {
         return folder.resolve(kind.title() + "-" + ++stores);
     }
 
-    private void stopShared() throws InterruptedException {
+    void stopShared() throws InterruptedException {
         for (Server server : running.values()) {
             server.close();
         }

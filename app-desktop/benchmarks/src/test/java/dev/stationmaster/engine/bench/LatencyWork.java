@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /// From the publisher's time stamp to the consumer's handler, at a steady rate that neither server finds hard.
+/// nats-server with an fsync for each message cannot sustain that rate, so it is left out.
 final class LatencyWork implements Work {
     private static final int SIZE = 128;
     private static final int RATE = 5_000;
@@ -48,8 +49,12 @@ final class LatencyWork implements Work {
     }
 
     @Override
-    public boolean comparesFsync() {
-        return true;
+    public List<Headline> headlines() {
+        return List.of(
+                new Headline("pull median µs", "publisher to pull consumer, median (µs)"),
+                new Headline("pull p99 µs", "publisher to pull consumer, 99th percentile (µs)"),
+                new Headline("push median µs", "publisher to push consumer, median (µs)"),
+                new Headline("push p99 µs", "publisher to push consumer, 99th percentile (µs)"));
     }
 
     @Override

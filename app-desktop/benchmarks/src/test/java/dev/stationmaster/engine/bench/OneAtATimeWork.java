@@ -34,6 +34,11 @@ final class OneAtATimeWork implements Work {
     }
 
     @Override
+    public List<Headline> headlines() {
+        return List.of(new Headline("publish µs", "one publish at a time (µs)"));
+    }
+
+    @Override
     public boolean comparesFsync() {
         return true;
     }
@@ -46,10 +51,10 @@ final class OneAtATimeWork implements Work {
         try (Streams stream = Streams.create(server);
                 Connection connection = JavaDriver.connect(server);
                 Connection responding = JavaDriver.connect(server)) {
-            double trip = roundTrip(connection, responding, payload);
+            double trip = roundTrip(connection, responding, payload, lab.messages(ROUND_TRIPS));
             double flush = Disk.flushMicros(lab.folder());
             JetStream publisher = connection.jetStream();
-            int messages = lab.messages(3_000);
+            int messages = lab.sequentialMessages(3_000);
             Watch watch = Watch.start(server);
             double publish = medianMicros(messages, () -> publisher.publish(Streams.SUBJECT, payload));
             // The disk is shared with whatever else runs: before and after.
@@ -65,12 +70,13 @@ final class OneAtATimeWork implements Work {
         return figures;
     }
 
-    private static double roundTrip(Connection connection, Connection responding, byte[] payload) throws Exception {
+    private static double roundTrip(Connection connection, Connection responding, byte[] payload, int times)
+            throws Exception {
         Dispatcher responder =
                 responding.createDispatcher(request -> responding.publish(request.getReplyTo(), request.getData()));
         responder.subscribe("echo");
         responding.flush(PATIENCE);
-        return medianMicros(ROUND_TRIPS, () -> {
+        return medianMicros(times, () -> {
             Message answer = connection.request("echo", payload, PATIENCE);
             if (answer == null || answer.isStatusMessage()) {
                 throw new IllegalStateException("a request was answered with " + answer);

@@ -13,7 +13,9 @@ import java.util.List;
 /// @param client of the works that can use either: `jnats`, `raw`, or empty for each work's own choice
 /// @param isLong whether recovery is measured with all that the table asks for
 /// @param speedFloors whether a missed floor of a speed fails the run
-/// @param program how our broker is started: this and `broker …`
+/// @param isBare whether the shared Stationmaster is the bare broker, and not a cluster of `up`
+/// @param fsyncDelayMillis what `./bench` has added to every fsync of this process and its descendants
+/// @param program our `stationmaster`
 /// @param against what it is compared with: a nats-server, or the `stationmaster` of another build
 record Options(
         Path home,
@@ -24,6 +26,8 @@ record Options(
         String client,
         boolean isLong,
         boolean speedFloors,
+        boolean isBare,
+        int fsyncDelayMillis,
         Path program,
         Path against,
         Path store) {
@@ -39,13 +43,15 @@ record Options(
                 "",
                 false,
                 true,
+                false,
+                0,
                 home.resolve("stationmaster"),
                 ServerKind.natsServer(),
                 home.resolve("target/bench"));
         List<String> rest = Arrays.asList(words).subList(1, words.length);
         for (int at = 0; at < rest.size(); at++) {
             String word = rest.get(at);
-            if (word.equals("--long") || word.equals("--no-speed-floors")) {
+            if (List.of("--long", "--no-speed-floors", "--bare").contains(word)) {
                 all = all.with(word, "");
                 continue;
             }
@@ -80,6 +86,8 @@ record Options(
                         "--against",
                         "--store",
                         "--long",
+                        "--bare",
+                        "--fsync-delay",
                         "--no-speed-floors")
                 .contains(name);
         if (!known) {
@@ -94,6 +102,8 @@ record Options(
                 speaker,
                 isLong || name.equals("--long"),
                 speedFloors && !name.equals("--no-speed-floors"),
+                isBare || name.equals("--bare"),
+                name.equals("--fsync-delay") ? number(name, value) : fsyncDelayMillis,
                 name.equals("--program") ? Path.of(value) : program,
                 name.equals("--against") ? Path.of(value) : against,
                 name.equals("--store") ? Path.of(value).toAbsolutePath() : store);

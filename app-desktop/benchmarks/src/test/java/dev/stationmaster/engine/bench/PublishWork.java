@@ -35,6 +35,14 @@ record PublishWork(String name, int size, int ownMessages, int replicas, boolean
     }
 
     @Override
+    public List<Headline> headlines() {
+        String label = (replicas == 1 ? "" : "three replicas, ") + "publish "
+                + (size < 1_024 ? size + " B" : size / 1_024 + " KB");
+        String figure = inMegabytes ? "MB/s" : "messages/s";
+        return List.of(new Headline(figure, label + " (" + figure + ")"));
+    }
+
+    @Override
     public boolean comparesFsync() {
         return true;
     }

@@ -27,6 +27,11 @@ final class PullAckWork implements Work {
     }
 
     @Override
+    public List<Headline> headlines() {
+        return List.of(new Headline("messages/s", "pull 1 KB with an ack for each (messages/s)"));
+    }
+
+    @Override
     public boolean comparesFsync() {
         return true;
     }

@@ -12,7 +12,7 @@ final class RawDriver implements Driver {
     @Override
     public void publish(Server server, String subject, byte[] payload, int count, int window, AtomicLong acknowledged)
             throws Exception {
-        try (RawClient client = new RawClient(server.port())) {
+        try (RawClient client = server.connect()) {
             new RawPublisher(client, acknowledged).publish(subject, payload, count, window);
         }
     }
@@ -21,7 +21,7 @@ final class RawDriver implements Driver {
     public void consume(
             Server server, String stream, String consumer, int count, boolean acknowledges, AtomicLong taken)
             throws Exception {
-        try (RawClient client = new RawClient(server.port())) {
+        try (RawClient client = server.connect()) {
             new RawPuller(client, stream, consumer, acknowledges, taken).take(count);
         }
     }

@@ -8,14 +8,19 @@ final class Ready {
     private static final double SECONDS_MAX = 600;
     private static final int ANSWER_MILLIS = 2_000;
 
+    /// nats-server ignores requests until its cluster has a leader, and the wait would count as its start time.
+    private static final int ELECTION_RESPONSE_MILLIS = 200;
+
     private Ready() {}
 
     /// Publishes one message to the subject; where no stream takes it, one of that name is made.
     ///
     /// @return seconds from the start of the process to the acknowledgement
     static double await(Server server, String subject) throws Exception {
+        boolean mayBeElecting = server.nodeCount() > 1 && server.up().isEmpty();
         while (server.secondsSinceStart() < SECONDS_MAX) {
-            try (RawClient client = new RawClient(server.port())) {
+            try (RawClient client = server.connect()) {
+                client.readWaitMax(mayBeElecting ? ELECTION_RESPONSE_MILLIS : ANSWER_MILLIS);
                 if (stores(client, subject)) {
                     return server.secondsSinceStart();
                 }
@@ -29,7 +34,6 @@ final class Ready {
     }
 
     private static boolean stores(RawClient client, String subject) throws IOException {
-        client.readWaitMax(ANSWER_MILLIS);
         client.subscribe("_INBOX.ready", 1);
         if (publish(client, subject)) {
             return true;

@@ -18,12 +18,17 @@ final class ReplicatedOneWork implements Work {
 
     @Override
     public String what() {
-        return "publishes of 128 B one at a time to the leader of three replicas, after 40 s of warm-up";
+        return "publishes of 128 B one at a time to the leader of three replicas; 40 s of the same load follow the cold round";
     }
 
     @Override
     public List<Bar> bars() {
         return List.of();
+    }
+
+    @Override
+    public List<Headline> headlines() {
+        return List.of(new Headline("publish µs", "three replicas, one publish at a time (µs)"));
     }
 
     @Override
@@ -40,13 +45,13 @@ final class ReplicatedOneWork implements Work {
                 Connection connection = JavaDriver.connect(server)) {
             JetStream publisher = connection.jetStream();
             // Only a JVM compiles code while it runs.
-            boolean warmsUp = lab.isWarmUpRound()
+            boolean warmsUp = lab.isFirstWarmRound()
                     && ServerKind.isStationmaster(lab.options().program(kind));
-            double seconds = WARM_UP_SECONDS * Math.min(1, lab.options().scale());
+            double seconds = lab.scaled(WARM_UP_SECONDS);
             for (Watch warmUp = Watch.start(server); warmsUp && warmUp.seconds() < seconds; ) {
                 publisher.publish(Streams.SUBJECT, payload);
             }
-            int messages = lab.messages(2_000);
+            int messages = lab.sequentialMessages(2_000);
             Watch watch = Watch.start(server);
             figures.put(
                     "publish µs",

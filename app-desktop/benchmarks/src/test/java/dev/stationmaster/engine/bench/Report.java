@@ -32,7 +32,7 @@ final class Report {
                     own.computeIfAbsent(name, _ -> new ArrayList<>()).add(value));
         }
 
-        private List<Double> of(ServerKind kind, String name) {
+        List<Double> of(ServerKind kind, String name) {
             return values.getOrDefault(kind, Map.of()).getOrDefault(name, List.of());
         }
     }
@@ -72,6 +72,20 @@ final class Report {
                 }
             }
         }
+    }
+
+    /// Adds the cold round, if there was one, below the warm ones. No floor applies to it.
+    void printCold(Rounds cold) {
+        if (!cold.values.isEmpty()) {
+            out.println("  cold (the first round):");
+            cold.values.get(ServerKind.OURS).keySet().forEach(figure -> row(figure, cold, "", "", ""));
+        }
+    }
+
+    /// Records a workload that gave no figures.
+    void fail(Work work, Exception cause) {
+        failed = true;
+        missed.add(work.name() + " failed: " + cause);
     }
 
     private void row(String figure, Rounds rounds, String floor, String goal, String verdict) {

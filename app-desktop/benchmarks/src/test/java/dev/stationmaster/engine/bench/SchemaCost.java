@@ -37,15 +37,8 @@ public final class SchemaCost {
     public static void main(String[] args) throws Exception {
         Options options = Usage.options(args);
         Path folder = Files.createTempDirectory(Files.createDirectories(options.store()), "schemas-");
-        IdleCluster.Started cluster = IdleCluster.start(List.of(
-                options.program().toString(),
-                "up",
-                "--json",
-                "--ports",
-                "auto",
-                "--data",
-                folder.resolve("data").toString()));
-        JsonNode node = cluster.ready().get("nodes").get(0);
+        UpCluster cluster = UpCluster.start(options.program(), folder.resolve("data"), 1);
+        JsonNode node = cluster.nodes().get(0);
         try (Connection admin = Nats.connect(
                 "nats://root:memphis@" + node.get("client").asString().replace("nats://", ""))) {
             SchemaCost cost = new SchemaCost(
@@ -56,7 +49,7 @@ public final class SchemaCost {
             cost.measure("json", Orders.JSON_SCHEMA, Orders.json());
             cost.measure("protobuf", Orders.PROTOBUF_SCHEMA, Orders.protobuf());
         } finally {
-            IdleCluster.stop(cluster.process());
+            cluster.stop();
             IdleCluster.remove(folder);
         }
     }
@@ -124,8 +117,7 @@ public final class SchemaCost {
         if (answer(subject, Map.of()).has("error") != isChecked) {
             throw new IllegalStateException("station " + station + " does not follow enforced=" + isChecked);
         }
-        try (RawClient client =
-                new RawClient(admin.getServerInfo().getPort(), ",\"user\":\"root\",\"pass\":\"memphis\"")) {
+        try (RawClient client = new RawClient(admin.getServerInfo().getPort(), UpCluster.LOGIN)) {
             long cpuNanos = cpuNanos();
             long start = System.nanoTime();
             new RawPublisher(client, new AtomicLong()).publish(subject, payload, messages, WINDOW);

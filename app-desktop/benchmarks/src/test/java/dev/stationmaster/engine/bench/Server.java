@@ -6,13 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// A running server, or a cluster of them. Clients connect to one of its nodes.
 final class Server implements AutoCloseable {
     private final ServerKind kind;
     private final List<ServerNode> nodes = new ArrayList<>();
-    private long startNanos;
+    private final long startNanos = System.nanoTime();
+    private Optional<UpCluster> up = Optional.empty();
     private int connected;
 
     private Server(ServerKind kind) {
@@ -23,11 +25,24 @@ final class Server implements AutoCloseable {
     static Server start(ServerKind kind, Path program, Path store, int nodeCount) throws IOException {
         List<ServerNode.Ports> ports = freePorts(nodeCount);
         Server server = new Server(kind);
-        server.startNanos = System.nanoTime();
         for (int index = 0; index < nodeCount; index++) {
             server.nodes.add(ServerNode.start(kind, program, store, ports, index));
         }
         return server;
+    }
+
+    /// Starts a cluster of `up` and returns when it is ready.
+    static Server startUp(ServerKind kind, Path program, Path data, int nodeCount) throws IOException {
+        Server server = new Server(kind);
+        UpCluster cluster = UpCluster.start(program, data, nodeCount);
+        server.up = Optional.of(cluster);
+        cluster.nodes().forEach(node -> server.nodes.add(ServerNode.of(cluster, node)));
+        return server;
+    }
+
+    /// Empty for nats-server and the bare broker.
+    Optional<UpCluster> up() {
+        return up;
     }
 
     ServerKind kind() {
@@ -46,12 +61,17 @@ final class Server implements AutoCloseable {
         }
     }
 
-    int port() {
-        return nodes.get(connected).ports().client();
+    RawClient connect() throws IOException {
+        return new RawClient(port(), up.isPresent() ? UpCluster.LOGIN : "");
     }
 
     String url() {
-        return "nats://127.0.0.1:" + port();
+        return "nats://" + (up.isPresent() ? UpCluster.USER + ":" + UpCluster.PASSWORD + "@" : "") + "127.0.0.1:"
+                + port();
+    }
+
+    private int port() {
+        return nodes.get(connected).ports().client();
     }
 
     double secondsSinceStart() {
@@ -67,13 +87,15 @@ final class Server implements AutoCloseable {
         }
     }
 
+    List<ProcessHandle> processes() throws IOException {
+        return up.isPresent()
+                ? up.get().processes()
+                : nodes.stream().map(ServerNode::process).toList();
+    }
+
     /// CPU time of all processes so far.
     double cpuSeconds() throws IOException {
-        double seconds = 0;
-        for (ServerNode node : nodes) {
-            seconds += node.cpuSeconds();
-        }
-        return seconds;
+        return ProcessCounters.cpuSeconds(processes());
     }
 
     double residentKilobytes() throws IOException {
@@ -85,21 +107,29 @@ final class Server implements AutoCloseable {
         return nodes.size() == 1 ? nodes.getFirst().flushes() : Double.NaN;
     }
 
-    /// SIGKILL.
+    /// Sends SIGKILL. A cluster of `up` is stopped instead, because its supervisor would restart the nodes.
     void kill() throws InterruptedException {
+        if (up.isPresent()) {
+            up.get().stop();
+        }
         for (ServerNode node : nodes) {
-            node.process().destroyForcibly().waitFor();
+            node.process().destroyForcibly();
+            node.process().onExit().join();
         }
     }
 
     @Override
     public void close() throws InterruptedException {
-        nodes.forEach(node -> node.process().destroy());
-        for (ServerNode node : nodes) {
-            if (!node.process().waitFor(15, TimeUnit.SECONDS)) {
-                kill();
+        if (up.isEmpty()) {
+            nodes.forEach(node -> node.process().destroy());
+            for (ServerNode node : nodes) {
+                node.process()
+                        .onExit()
+                        .completeOnTimeout(node.process(), 15, TimeUnit.SECONDS)
+                        .join();
             }
         }
+        kill();
     }
 
     /// The sockets stay open until all ports are chosen, so that none is chosen twice.

@@ -13,7 +13,7 @@ enum ServerKind {
     /// nats-server with `sync_interval: always`, which acknowledges after fsync.
     REFERENCE_FSYNC("reference-fsync"),
 
-    /// Our bare broker with its defaults, which acknowledge after fsync.
+    /// This build with its defaults, which acknowledge after fsync.
     OURS("stationmaster");
 
     private final String title;

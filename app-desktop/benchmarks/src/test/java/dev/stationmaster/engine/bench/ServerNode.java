@@ -7,15 +7,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// One process of a [Server].
-record ServerNode(String name, Ports ports, Process process, Path log) {
-    private static final double TICKS = 100; // Linux's USER_HZ
-
+/// One node of a [Server].
+record ServerNode(String name, Ports ports, ProcessHandle process, Path log) {
     record Ports(int client, int monitor, int cluster) {}
 
-    /// Starts the process and does not wait.
+    /// @param node as `up --json` prints it
+    static ServerNode of(UpCluster cluster, JsonNode node) {
+        int id = node.get("id").asInt();
+        return new ServerNode(
+                "memphis-" + (id - 1),
+                new Ports(
+                        UpCluster.port(node.get("client")),
+                        UpCluster.port(node.get("monitor")),
+                        UpCluster.port(node.get("cluster"))),
+                ProcessHandle.of(node.get("pid").asLong()).orElseThrow(),
+                cluster.data().resolve("logs/node-" + id + ".log"));
+    }
+
+    /// Starts a nats-server or a bare broker and does not wait.
     ///
     /// @param all the ports of every node, including this one
     static ServerNode start(ServerKind kind, Path program, Path store, List<Ports> all, int index) throws IOException {
@@ -46,7 +58,7 @@ record ServerNode(String name, Ports ports, Process process, Path log) {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
-        return new ServerNode(name, own, process, log);
+        return new ServerNode(name, own, process.toHandle(), log);
     }
 
     private static String configuration(ServerKind kind, String name, Path store, Ports own, List<Ports> all) {
@@ -65,12 +77,6 @@ record ServerNode(String name, Ports ports, Process process, Path log) {
                 : text
                         + "cluster { name: bench, listen: \"127.0.0.1:%d\", routes: [%s] }%n"
                                 .formatted(own.cluster(), routes);
-    }
-
-    double cpuSeconds() throws IOException {
-        String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS;
     }
 
     double residentKilobytes() throws IOException {

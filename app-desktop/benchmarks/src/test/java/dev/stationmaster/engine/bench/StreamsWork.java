@@ -21,7 +21,7 @@ final class StreamsWork implements Work {
 
     @Override
     public String what() {
-        return "creates 1,000 streams one by one on an empty server; resident memory before and 30 s after; then CPU of"
+        return "creates 1,000 streams one by one on an empty bare broker; resident memory before and 30 s after; then CPU of"
                 + " 10 idle seconds";
     }
 

@@ -12,7 +12,11 @@ final class Usage {
 
     static Options options(String[] args) {
         try {
-            return Options.parse(args);
+            Options options = Options.parse(args);
+            if (options.fsyncDelayMillis() > 0) {
+                throw exit("--fsync-delay is an option of compare only");
+            }
+            return options;
         } catch (IllegalArgumentException e) {
             throw exit(String.valueOf(e.getMessage()));
         }

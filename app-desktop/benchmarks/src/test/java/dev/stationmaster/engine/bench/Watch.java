@@ -7,20 +7,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// Time and CPU from its start on: of the server's process and of this one.
+/// Time and CPU from its start on: of the server's processes and of this one.
 final class Watch {
     private static final OperatingSystemMXBean SELF = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 
     private final Server server;
     private final double flushes;
     private final double serverCpu;
-    private final long clientCpuNanos = SELF.getProcessCpuTime();
-    private final long startNanos = System.nanoTime();
+    private final long clientCpuNanos;
+    private final long startNanos;
 
     private Watch(Server server) throws IOException {
         this.server = server;
         this.flushes = server.flushes();
         this.serverCpu = server.cpuSeconds();
+        this.clientCpuNanos = SELF.getProcessCpuTime();
+        this.startNanos = System.nanoTime();
     }
 
     static Watch start(Server server) throws IOException {

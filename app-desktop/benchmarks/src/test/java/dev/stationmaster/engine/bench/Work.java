@@ -14,6 +14,14 @@ interface Work {
     /// What the table asks for.
     List<Bar> bars();
 
+    /// The figures for the summary.
+    default List<Headline> headlines() {
+        return List.of();
+    }
+
+    /// Called once, before the first round.
+    default void prepare(Lab lab, List<ServerKind> kinds) throws Exception {}
+
     /// One round with one server: figures by name, in the order of the report.
     Map<String, Double> round(Lab lab, ServerKind kind) throws Exception;
 
@@ -22,7 +30,7 @@ interface Work {
         return false;
     }
 
-    /// Whether a round before the first is thrown away: classes are loaded, code is compiled, files are there.
+    /// Whether a cold round comes first, which is reported separately: it loads classes, compiles code, creates files.
     default boolean warmsUp() {
         return true;
     }
