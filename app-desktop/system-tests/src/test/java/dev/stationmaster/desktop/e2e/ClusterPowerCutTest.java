@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Cuts the power of a whole `up` cluster in the middle of log writes, each time on what the cut before has left; see
-/// `testing.md`. The long run prints the figures of `performance.md`.
+/// `testing.md`. The long run prints its counts.
 @NeedsPosix
 @StartsProcesses
 @Timeout(value = 2, unit = TimeUnit.HOURS)

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The power goes while messages are published at full rate, or while consumers, acknowledgements, removals, keys and a
 /// copied work queue change; what was acknowledged must be so afterwards.
-/// The long run makes more and later cuts, and prints the figures of `performance.md`.
+/// The long run makes more and later cuts, and prints their counts.
 @StartsProcesses
 class PowerCutTest {
     private static final int CUTS = TestRun.repetitions(1, 20);
