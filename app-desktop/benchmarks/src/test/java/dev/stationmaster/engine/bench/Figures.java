@@ -33,7 +33,7 @@ final class Figures {
 
     /// Three digits that say something, whatever the size.
     static String text(double value) {
-        if (Double.isNaN(value)) {
+        if (!Double.isFinite(value)) {
             return "-";
         }
         double size = Math.abs(value);

@@ -18,6 +18,9 @@ final class Lab implements AutoCloseable {
     /// All that were ever started; also read by the hook that ends them with this process.
     private final List<Server> started = new CopyOnWriteArrayList<>();
 
+    /// Set by that hook, after which the main thread starts no server for its next workload.
+    private volatile boolean isExiting;
+
     private boolean sharesUp;
     private int stores;
     private int round;
@@ -128,6 +131,9 @@ final class Lab implements AutoCloseable {
     }
 
     private Server launch(ServerKind kind, Path store, int nodes, boolean isUp) throws IOException {
+        if (isExiting) {
+            throw new IOException("The benchmark was stopped");
+        }
         Path program = options.program(kind);
         Server server = isUp && ServerKind.isStationmaster(program)
                 ? Server.startUp(kind, program, store, nodes)
@@ -138,6 +144,7 @@ final class Lab implements AutoCloseable {
 
     /// Whatever ended this process: no server outlives it, and no store.
     private void endAll() {
+        isExiting = true;
         try {
             for (Server server : started) {
                 server.kill();

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.bench;
 
 import com.rabbitmq.client.ConnectionFactory;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +42,7 @@ record ProtocolWork(String name, String protocol, String label, Load load) imple
 
     static ProtocolWork grpc(String name, int batch) {
         Load load = (port, messages) -> GrpcLoad.run(
-                new InetSocketAddress(HOST, port),
+                new InetSocketAddress(InetAddress.ofLiteral(HOST), port),
                 UpCluster.USER,
                 UpCluster.PASSWORD,
                 GrpcLoad.request("grpc-load", SIZE, batch),

@@ -33,7 +33,7 @@ final class Summary {
                     cell(cold.of(ServerKind.OURS, headline.figure())),
                     cell(theirs),
                     cell(warm.of(ServerKind.REFERENCE_FSYNC, headline.figure())),
-                    Double.isFinite(ratio) ? Figures.text(ratio) : "-"));
+                    Figures.text(ratio)));
             if (headline.isHigherBetter() ? ratio < 1 : ratio > 1) {
                 losses.add(headline.label() + (overlap(ours, theirs) ? "; the ranges overlap" : ""));
             }
