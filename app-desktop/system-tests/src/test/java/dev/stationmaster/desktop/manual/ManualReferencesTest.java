@@ -31,8 +31,18 @@ class ManualReferencesTest {
     private static final Pattern PAGE_REFERENCE = Pattern.compile("[\\w./-]*\\w\\.md\\b(?:#[a-z0-9-]+)?");
 
     /// Options of `./verify`, `./bench`, apt and curl that the manual mentions by themselves.
-    private static final Set<String> OPTIONS_OF_OTHER_PROGRAMS =
-            Set.of("--long", "--seed", "--against", "--seconds", "--no-install-recommends", "--cacert", "--cert");
+    private static final Set<String> OPTIONS_OF_OTHER_PROGRAMS = Set.of(
+            "--long",
+            "--seed",
+            "--against",
+            "--bare",
+            "--fsync-delay",
+            "--rounds",
+            "--scale",
+            "--seconds",
+            "--no-install-recommends",
+            "--cacert",
+            "--cert");
 
     private static final CommandChecker COMMANDS = new CommandChecker();
     private static List<ManualPage> pages;
