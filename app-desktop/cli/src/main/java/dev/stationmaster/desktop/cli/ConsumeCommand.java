@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -79,6 +80,18 @@ final class ConsumeCommand implements Callable<Integer> {
             description = "Confirm that --new deletes the messages of an ack-based station without groups.")
     private boolean yes;
 
+    @Option(
+            names = "--reject",
+            paramLabel = "REASON",
+            description = "Reject the messages instead of acknowledging them. They become dead letters if the station"
+                    + " keeps those. Requires --group and --count.")
+    private @Nullable String rejection;
+
+    @Option(
+            names = "--resent",
+            description = "Also receive and acknowledge dead letters that are resent to the group. Requires --group.")
+    private boolean includesResent;
+
     /// By partition, for those whose last pull failed.
     private final NavigableMap<Integer, BrokerException> failures = new TreeMap<>();
 
@@ -86,7 +99,7 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        TypedValues.requireAtLeast("--count", count, 1);
+        validateOptions();
         try (StationClient client = remote.brokers()) {
             Optional<NewGroupEffect> effect = NewGroupEffect.of(client.connection(), station, group);
             long skipped = fromNewest ? effect.map(NewGroupEffect::unclaimed).orElse(0L) : 0;
@@ -95,7 +108,7 @@ final class ConsumeCommand implements Callable<Integer> {
                         "Station " + station + " is ack-based and has no other group, so --new permanently deletes its "
                                 + TypedValues.formatCount(skipped, "stored message") + ". Add --yes to confirm");
             }
-            if (effect.isPresent() && !isGroupGiven() && isQueue()) {
+            if (effect.isPresent() && !isGiven("--group") && isQueue()) {
                 takeCopies(client.connection());
                 return 0;
             }
@@ -110,8 +123,27 @@ final class ConsumeCommand implements Callable<Integer> {
         return 0;
     }
 
-    private boolean isGroupGiven() {
-        return Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption("--group");
+    private void validateOptions() {
+        TypedValues.requireAtLeast("--count", count, 1);
+        if (includesResent && !isGiven("--group")) {
+            throw ClusterException.wrongUsage("--resent requires --group");
+        }
+        if (rejection == null) {
+            return;
+        }
+        if (rejection.isBlank()) {
+            throw ClusterException.wrongUsage("--reject requires a reason, but it is empty");
+        }
+        if (!isGiven("--group") || !isGiven("--count")) {
+            throw ClusterException.wrongUsage("--reject requires --group and --count");
+        }
+        if (includesResent) {
+            throw ClusterException.wrongUsage("--reject cannot be combined with --resent");
+        }
+    }
+
+    private boolean isGiven(String option) {
+        return Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption(option);
     }
 
     private boolean isQueue() {
@@ -150,18 +182,30 @@ final class ConsumeCommand implements Callable<Integer> {
     /// Begins with few and goes on with more, since a reader that wants few messages closes our output after them,
     /// and the others are for the group.
     private void take(Connection connection, List<Integer> partitions) throws IOException, InterruptedException {
+        byte[] settlement = rejection == null ? ACK : ("+TERM " + rejection).getBytes(StandardCharsets.UTF_8);
+        ResentSubscription resent = includesResent ? new ResentSubscription(connection, station, group) : null;
         int batch = 1;
         long taken = 0;
         long idleSince = System.nanoTime();
         while (taken < count && System.nanoTime() - idleSince < (long) (wait * 1e9)) {
+            List<ResentSubscription.DeadLetter> deadLetters =
+                    resent == null ? List.of() : resent.poll((int) Math.min(BATCH_MAX, count - taken));
+            if (!deadLetters.isEmpty()) {
+                if (!print(deadLetters, ResentSubscription.DeadLetter::payload, ConsumeCommand::json)) {
+                    return;
+                }
+                deadLetters.forEach(Objects.requireNonNull(resent)::acknowledge);
+                taken += deadLetters.size();
+                idleSince = System.nanoTime();
+            }
             for (int partition : partitions) {
                 int wanted = (int) Math.min(batch, count - taken);
                 List<Delivery> messages = wanted == 0 ? List.of() : fetch(connection, partition, wanted);
-                if (!handOver(messages)) {
+                if (!print(messages, Delivery::payload, ConsumeCommand::json)) {
                     messages.forEach(message -> connection.publish(message.ackSubject(), NAK));
                     return;
                 }
-                messages.forEach(message -> connection.publish(message.ackSubject(), ACK));
+                messages.forEach(message -> connection.publish(message.ackSubject(), settlement));
                 taken += messages.size();
                 if (!messages.isEmpty()) {
                     idleSince = System.nanoTime();
@@ -199,11 +243,12 @@ final class ConsumeCommand implements Callable<Integer> {
     /// Writes few messages at once, so that a reader has seen all of them or none.
     ///
     /// @return false when nobody reads our output any more
-    private boolean handOver(List<Delivery> messages) throws IOException {
+    private <T> boolean print(List<T> messages, Function<T, byte[]> payload, Function<T, Map<String, Object>> json)
+            throws IOException {
         if (remote.json()) {
-            messages.forEach(message -> out.printJson(json(message)));
+            messages.forEach(message -> out.printJson(json.apply(message)));
         } else {
-            out.printPayloads(messages.stream().map(Delivery::payload).toList());
+            out.printPayloads(messages.stream().map(payload).toList());
         }
         return !out.isClosed();
     }
@@ -213,11 +258,22 @@ final class ConsumeCommand implements Callable<Integer> {
         line.put("stream", message.stream());
         line.put("sequence", message.sequence());
         line.put("deliveries", message.deliveries());
+        return withContent(line, message.headers(), message.payload());
+    }
+
+    private static Map<String, Object> json(ResentSubscription.DeadLetter deadLetter) {
+        Map<String, Object> line = new LinkedHashMap<>();
+        line.put("deadLetter", deadLetter.id());
+        return withContent(line, deadLetter.headers(), deadLetter.payload());
+    }
+
+    private static Map<String, Object> withContent(
+            Map<String, Object> line, List<Map.Entry<String, String>> entries, byte[] payload) {
         Map<String, String> headers = new LinkedHashMap<>();
-        message.headers().forEach(header -> headers.putIfAbsent(header.getKey(), header.getValue()));
+        entries.forEach(header -> headers.putIfAbsent(header.getKey(), header.getValue()));
         line.put("headers", headers);
         AmqpProperties.decode(headers.get(AmqpProperties.HEADER)).ifPresent(amqp -> line.put("amqp", amqp));
-        line.put("payload", Base64.getEncoder().encodeToString(message.payload()));
+        line.put("payload", Base64.getEncoder().encodeToString(payload));
         return line;
     }
 }
