@@ -1,60 +1,34 @@
 package dev.stationmaster.desktop.shots;
 
-import dev.stationmaster.desktop.cluster.ClusterOptions;
 import dev.stationmaster.desktop.link.ConsoleLink;
-import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.FirstStation;
-import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.OffscreenConsole;
 import dev.stationmaster.desktop.theme.Palette;
 import dev.stationmaster.desktop.theme.Tone;
 import dev.stationmaster.desktop.traffic.SampleTraffic;
 import dev.stationmaster.gateway.contract.EventView;
-import java.awt.image.BufferedImage;
-import java.awt.image.DataBuffer;
-import java.awt.image.IndexColorModel;
-import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import javafx.embed.swing.SwingFXUtils;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.SnapshotParameters;
 import javafx.scene.image.WritableImage;
 import javax.imageio.ImageIO;
 
-/// Photographs the ten main screens in both themes, with data and without: `API DIRECTORY normal|empty`. The empty
-/// set needs a new cluster, and the normal one a cluster under `stationmaster sample`.
+/// Takes screenshots of the ten main screens in both themes, with data and without.
 public final class ScreenGallery {
     private ScreenGallery() {}
 
-    public static void main(String[] arguments) throws Exception {
-        int code = 1;
-        try (HttpConsoleLink link = new HttpConsoleLink(
-                new Credentials(URI.create(arguments[0]), "root", ClusterOptions.DEFAULT_PASSWORD))) {
-            take(link, Path.of(arguments[1]), arguments[2].equals("empty"));
-            code = 0;
-        } catch (IOException | TimeoutException | RuntimeException failure) {
-            System.err.println("Failed to take the screenshots: " + failure);
-        }
-        System.exit(code);
-    }
-
+    /// @param isEmpty whether the cluster is new; otherwise it must have the sample traffic
     public static void take(ConsoleLink link, Path directory, boolean isEmpty) throws Exception {
         Files.createDirectories(directory);
         String suffix = isEmpty ? "-empty" : "";
@@ -130,34 +104,11 @@ public final class ScreenGallery {
                 parameters.setViewport(new Rectangle2D(0, 0, 1280, 800));
                 WritableImage image = Camera.onFx(() -> console.shell().snapshot(parameters, null));
                 String name = screen.getKey() + "-" + tone.name().toLowerCase(Locale.ROOT) + suffix + ".png";
-                write(SwingFXUtils.fromFXImage(image, null), directory.resolve(name));
+                ImageIO.write(
+                        SwingFXUtils.fromFXImage(image, null),
+                        "png",
+                        directory.resolve(name).toFile());
             }
         }
-    }
-
-    /// Uses a palette of 256 colors, which halves the size of the files that are committed.
-    private static void write(BufferedImage image, Path file) throws IOException {
-        int width = image.getWidth();
-        int height = image.getHeight();
-        int[] pixels = image.getRGB(0, 0, width, height, null, 0, width);
-        List<Integer> byFrequency = Arrays.stream(pixels)
-                .boxed()
-                .collect(Collectors.groupingBy(color -> color, Collectors.counting()))
-                .entrySet()
-                .stream()
-                .sorted(Map.Entry.<Integer, Long>comparingByValue().reversed())
-                .map(Map.Entry::getKey)
-                .toList();
-        // The most frequent colors, then one of each shade, so that a rare color is not lost.
-        Set<Integer> shades = new HashSet<>();
-        int[] palette = IntStream.range(0, byFrequency.size())
-                .filter(rank -> shades.add(byFrequency.get(rank) & 0xe0e0e0) || rank < 96)
-                .limit(256)
-                .map(byFrequency::get)
-                .toArray();
-        IndexColorModel colors = new IndexColorModel(8, palette.length, palette, 0, false, -1, DataBuffer.TYPE_BYTE);
-        BufferedImage indexed = new BufferedImage(width, height, BufferedImage.TYPE_BYTE_INDEXED, colors);
-        indexed.setRGB(0, 0, width, height, pixels, 0, width);
-        ImageIO.write(indexed, "png", file.toFile());
     }
 }
