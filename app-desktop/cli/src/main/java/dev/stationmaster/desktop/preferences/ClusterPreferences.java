@@ -115,7 +115,7 @@ public record ClusterPreferences(Preferences preferences, String cluster) {
         preferences.put(key + "." + cluster, lines.sorted().collect(Collectors.joining("\n")));
     }
 
-    /// Release 0.1.0 stored one place, without a cluster's name.
+    /// Releases up to 0.2.0 stored one place, without a cluster's name.
     private String placeKey() {
         return cluster.equals(DEFAULT_CLUSTER) ? "place" : "place." + cluster;
     }

@@ -9,7 +9,7 @@ import java.util.Objects;
 /// @param path relative to the repository's root
 /// @param anchor empty for the top of the page
 public record HelpLink(String path, String anchor) {
-    static final HelpLink CONTENTS = parse("README.md#documentation");
+    static final HelpLink CONTENTS = parse("docs/README.md");
 
     /// Where the manual describes a screen.
     public static HelpLink of(Place place) {

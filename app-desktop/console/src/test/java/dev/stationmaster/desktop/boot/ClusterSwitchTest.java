@@ -61,7 +61,7 @@ class ClusterSwitchTest {
     void open() throws Exception {
         near = new PreviewGateway();
         far = new PreviewGateway();
-        // As release 0.1.0 wrote it.
+        // As release 0.2.0 wrote it.
         file = Files.writeString(
                 folder.resolve("console.properties"), "#Stationmaster console\nplace=settings\ninspector=false\n");
         driver = new WindowDriver(

@@ -56,8 +56,8 @@ class HelpTest {
                     .toList();
         }
         assertThat(links).hasSizeGreaterThan(30);
-        for (HelpLink link :
-                Stream.concat(links.stream(), Stream.of(HelpLink.CONTENTS)).toList()) {
+        for (HelpLink link : Stream.concat(links.stream(), Stream.of(new HelpLink("README.md", "")))
+                .toList()) {
             HelpPage page = HelpPage.read(link).orElseThrow(() -> new AssertionError(link + " is not included"));
             assertThat(descendants(page.document())
                             .map(node -> node instanceof Link to
@@ -65,7 +65,9 @@ class HelpTest {
                                     : node instanceof Image image ? image.getDestination() : null)
                             .filter(destination -> destination != null && !destination.contains("://"))
                             .map(link::resolve)
-                            .filter(target -> target.path().startsWith("docs/"))
+                            .filter(target -> target.path().matches("README\\.md|docs/.*"))
+                            // The example projects are source files, which Help names without showing them.
+                            .filter(target -> !target.path().matches("docs/examples/(?!README\\.md).*"))
                             .distinct()
                             .filter(target -> !exists(target)))
                     .as("broken links in %s", link)

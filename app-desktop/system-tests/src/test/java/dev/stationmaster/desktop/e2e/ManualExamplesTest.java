@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.commonmark.node.FencedCodeBlock;
 import org.junit.jupiter.api.Timeout;
@@ -25,13 +26,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Runs the examples of each page in an empty directory; `contributing.md` explains the kinds of code block.
 ///
 /// Only the ports, the data directory and the name `orders` differ from the page, because the cluster is shared.
+/// So that speed does not matter, `consume --count` waits longer, and a query is repeated until it prints what the page
+/// shows.
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @NeedsPosix
 @UsesSharedClusters
 class ManualExamplesTest {
-    private static final Set<String> PAGES_OF_EVERY_RUN = Set.of("README.md");
+    private static final Set<String> PAGES_OF_EVERY_RUN = Set.of("README.md", "docs/tutorial.md");
     private static final Pattern FILE_NAME = Pattern.compile("(?://|#) ([\\w-]+\\.\\w+)\n");
     private static final Pattern PORT = Pattern.compile("(?<=:|port: |port=)(6666|4444|9000|7777)\\b");
+    private static final Pattern CONSUME_COUNT = Pattern.compile("stationmaster consume(?=.* --count )(?!.* --wait )");
+    private static final Pattern QUERY =
+            Pattern.compile("stationmaster (?:group (?:ls|info)|dls ls|peek) ?[^|&;\\n]*\\n");
     private static final String END_OF_BLOCK = "--- end of block ---";
 
     @TempDir
@@ -39,7 +45,7 @@ class ManualExamplesTest {
 
     static Stream<ManualPage> pages() throws IOException {
         return ManualPage.all().stream()
-                .filter(page -> TestRun.isLong() || PAGES_OF_EVERY_RUN.contains(page.name()))
+                .filter(page -> TestRun.isLong() || PAGES_OF_EVERY_RUN.contains(page.toString()))
                 .filter(page -> page.codeBlocks().stream().anyMatch(block -> hasLanguage(block, "sh")));
     }
 
@@ -53,14 +59,12 @@ class ManualExamplesTest {
             String code = adapt(block.getLiteral(), page, cluster);
             Matcher fileName = FILE_NAME.matcher(code);
             if (hasLanguage(block, "sh")) {
-                script.append(TestRun.isLong() ? code : code.replaceAll("(?m)^.*\\b(npm|pip) install .*$", ""));
-                script.append("\necho '" + END_OF_BLOCK + "'\n");
-                expectedByBlock.add(
-                        block.getNext() instanceof FencedCodeBlock next && hasLanguage(next, "text")
-                                ? adapt(next.getLiteral(), page, cluster)
-                                        .lines()
-                                        .toList()
-                                : List.of());
+                List<String> expected = block.getNext() instanceof FencedCodeBlock next && hasLanguage(next, "text")
+                        ? adapt(next.getLiteral(), page, cluster).lines().toList()
+                        : List.of();
+                expectedByBlock.add(expected);
+                String commands = TestRun.isLong() ? code : code.replaceAll("(?m)^.*\\b(npm|pip) install .*$", "");
+                script.append(withoutTiming(commands, expected)).append("\necho '" + END_OF_BLOCK + "'\n");
             } else if (fileName.lookingAt()) {
                 Files.writeString(directory.resolve(fileName.group(1)), code);
             }
@@ -77,6 +81,22 @@ class ManualExamplesTest {
                         .contains(line);
             }
         }
+    }
+
+    private static String withoutTiming(String code, List<String> expected) {
+        if (expected.isEmpty() || !QUERY.matcher(code).matches()) {
+            return CONSUME_COUNT.matcher(code).replaceAll("$0 --wait 1m");
+        }
+        String isComplete = expected.stream()
+                .map(line -> "grep -qF -e " + quote(line) + " query.out")
+                .collect(Collectors.joining(" && "));
+        return """
+                for _ in $(seq 60); do
+                  { %s } >query.out 2>&1 && %s && break
+                  sleep 1
+                done
+                cat query.out
+                """.formatted(code, isComplete);
     }
 
     /// Only the long run installs the SDKs as the pages say. Other runs use those that the tests have installed.

@@ -96,6 +96,6 @@ public record ManualPage(Path file, Node document) {
 
     @Override
     public String toString() {
-        return name();
+        return ROOT.relativize(file).toString();
     }
 }

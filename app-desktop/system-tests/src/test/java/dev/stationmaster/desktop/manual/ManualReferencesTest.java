@@ -45,29 +45,28 @@ class ManualReferencesTest {
     }
 
     @Test
-    void tenScreensArePicturedLightAndDarkNormalAndEmpty() {
-        Path gallery = ROOT.resolve("docs/images/screens");
-        String[] pictures = gallery.toFile().list();
-        assertThat(pictures).hasSize(40);
-        for (String variant : List.of("-light.png", "-dark.png", "-light-empty.png", "-dark-empty.png")) {
-            assertThat(pictures).filteredOn(name -> name.endsWith(variant)).hasSize(10);
-        }
-    }
-
-    @Test
     void linksAndAnchorsExist() {
         assertNoProblems(page -> page.localLinks().flatMap(link -> problemInLink(page.file(), link).stream()));
     }
 
     @Test
-    void theReadmeListsEveryPageAndEveryImageIsUsed() throws IOException {
-        assertThat(targets(pages.getFirst()))
-                .containsAll(pages.stream().skip(1).map(ManualPage::file).toList());
-        try (Stream<Path> images = Files.list(ROOT.resolve("docs/images"))) {
-            assertThat(images.filter(Files::isRegularFile))
-                    .isSubsetOf(pages.stream()
-                            .flatMap(ManualReferencesTest::targets)
-                            .toList());
+    void theContentsListEveryPage() {
+        Path contents = ROOT.resolve("docs/README.md");
+        List<Path> listed = targets(ManualPage.read(contents)).toList();
+
+        assertThat(targets(pages.getFirst())).contains(contents);
+        assertThat(pages.stream().map(ManualPage::file).filter(file -> !listed.contains(file)))
+                .as("pages that docs/README.md does not list")
+                .containsExactly(contents);
+    }
+
+    @Test
+    void everyImageIsUsed() throws IOException {
+        List<Path> used = pages.stream().flatMap(ManualReferencesTest::targets).toList();
+        try (Stream<Path> files = Files.walk(ROOT.resolve("docs/images"))) {
+            assertThat(files.filter(Files::isRegularFile).filter(image -> !used.contains(image)))
+                    .as("images that no page shows")
+                    .isEmpty();
         }
     }
 

@@ -24,7 +24,7 @@ final class SavedMessages {
     private final Preferences preferences;
     private final String keptKey;
     private final String lastKey;
-    /// Release 0.1.0 stored the payload of the last message under this key, as plain text.
+    /// Release 0.2.0 stored the payload of the last message under this key, as plain text.
     private final String lastPayloadKey;
 
     SavedMessages(Preferences preferences, Session session, String station) {
@@ -91,7 +91,7 @@ final class SavedMessages {
         }
     }
 
-    /// Release 0.1.0 saved a message as a string with its payload.
+    /// Release 0.2.0 saved a message as a string with its payload.
     private static MessageDraft message(JsonNode element) {
         return element.isString()
                 ? MessageDraft.of(element.asString())
