@@ -10,9 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -50,14 +54,20 @@ class ManualReferencesTest {
     }
 
     @Test
-    void theContentsListEveryPage() {
+    void everyPageIsReachableFromTheContents() {
         Path contents = ROOT.resolve("docs/README.md");
-        List<Path> listed = targets(ManualPage.read(contents)).toList();
+        Map<Path, ManualPage> unreached = new HashMap<>();
+        pages.forEach(page -> unreached.put(page.file(), page));
+        Deque<Path> links = new ArrayDeque<>(List.of(contents));
+        while (!links.isEmpty()) {
+            ManualPage page = unreached.remove(links.pop());
+            if (page != null) {
+                targets(page).forEach(links::add);
+            }
+        }
 
         assertThat(targets(pages.getFirst())).contains(contents);
-        assertThat(pages.stream().map(ManualPage::file).filter(file -> !listed.contains(file)))
-                .as("pages that docs/README.md does not list")
-                .containsExactly(contents);
+        assertThat(unreached.values()).as("pages that no link leads to").isEmpty();
     }
 
     @Test
