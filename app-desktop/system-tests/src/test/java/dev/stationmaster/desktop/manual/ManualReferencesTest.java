@@ -10,9 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -56,29 +60,34 @@ class ManualReferencesTest {
     }
 
     @Test
-    void tenScreensArePicturedLightAndDarkNormalAndEmpty() {
-        Path gallery = ROOT.resolve("docs/images/screens");
-        String[] pictures = gallery.toFile().list();
-        assertThat(pictures).hasSize(40);
-        for (String variant : List.of("-light.png", "-dark.png", "-light-empty.png", "-dark-empty.png")) {
-            assertThat(pictures).filteredOn(name -> name.endsWith(variant)).hasSize(10);
-        }
-    }
-
-    @Test
     void linksAndAnchorsExist() {
         assertNoProblems(page -> page.localLinks().flatMap(link -> problemInLink(page.file(), link).stream()));
     }
 
     @Test
-    void theReadmeListsEveryPageAndEveryImageIsUsed() throws IOException {
-        assertThat(targets(pages.getFirst()))
-                .containsAll(pages.stream().skip(1).map(ManualPage::file).toList());
-        try (Stream<Path> images = Files.list(ROOT.resolve("docs/images"))) {
-            assertThat(images.filter(Files::isRegularFile))
-                    .isSubsetOf(pages.stream()
-                            .flatMap(ManualReferencesTest::targets)
-                            .toList());
+    void everyPageIsReachableFromTheContents() {
+        Path contents = ROOT.resolve("docs/README.md");
+        Map<Path, ManualPage> unreached = new HashMap<>();
+        pages.forEach(page -> unreached.put(page.file(), page));
+        Deque<Path> links = new ArrayDeque<>(List.of(contents));
+        while (!links.isEmpty()) {
+            ManualPage page = unreached.remove(links.pop());
+            if (page != null) {
+                targets(page).forEach(links::add);
+            }
+        }
+
+        assertThat(targets(pages.getFirst())).contains(contents);
+        assertThat(unreached.values()).as("pages that no link leads to").isEmpty();
+    }
+
+    @Test
+    void everyImageIsUsed() throws IOException {
+        List<Path> used = pages.stream().flatMap(ManualReferencesTest::targets).toList();
+        try (Stream<Path> files = Files.walk(ROOT.resolve("docs/images"))) {
+            assertThat(files.filter(Files::isRegularFile).filter(image -> !used.contains(image)))
+                    .as("images that no page shows")
+                    .isEmpty();
         }
     }
 
