@@ -739,6 +739,13 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return Math.min(state.ackFloorStream(), backlog.oldestPassedOver() - 1);
     }
 
+    /// Whether the message was delivered and will not be delivered again.
+    public boolean isSettled(long sequence) {
+        return sequence <= state.deliveredStream()
+                && !state.isUnsettled(sequence)
+                && !waitingMessages().contains(sequence);
+    }
+
     /// False for one that lives on the leader only.
     public final boolean isReplicated() {
         return recorder.isReplicated();

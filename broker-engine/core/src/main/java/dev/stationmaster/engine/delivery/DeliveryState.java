@@ -343,11 +343,6 @@ public final class DeliveryState {
         return pending.containsKey(sequence) || givenUp.containsKey(sequence);
     }
 
-    /// Whether the consumer has passed the message and will not deliver it again.
-    public boolean isSettled(long sequence) {
-        return sequence <= deliveredStream && !isUnsettled(sequence);
-    }
-
     /// Ack-pending messages that no client holds: they wait for their next delivery.
     public int waitingAgain() {
         return again.size();

@@ -319,7 +319,7 @@ final class LeaderApi {
         ObjectNode response = JsonNodeFactory.instance.objectNode();
         ArrayNode unsettled = response.putArray("seqs");
         body.numbers("seqs").stream()
-                .filter(sequence -> consumer == null || !consumer.state().isSettled(sequence))
+                .filter(sequence -> consumer == null || !consumer.isSettled(sequence))
                 .forEach(unsettled::add);
         answers.send(message.reply(), response);
     }

@@ -11,16 +11,20 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.grpc.GrpcStationClient;
+import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationAdministration;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import dev.stationmaster.testing.IntegrationTest;
+import io.nats.client.JetStreamManagement;
+import io.nats.client.api.ConsumerConfiguration;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -305,6 +309,30 @@ class MqttStationDeletionTest extends MqttClusterSupport {
 
         assertThat(connect(2, v5("tasks").cleanSession(false)).take(4))
                 .containsExactly("oldest", "unacknowledged", "undelivered", "later");
+    }
+
+    @Test
+    void aShareThatIsOrderedByKeyKeepsTheMessagesThatWaitForTheirKey() throws Exception {
+        cluster.createStation("steps", 1);
+        MqttTestClient worker = connect(2, v5("steps").properties(numbers(SESSION_EXPIRY, 600)));
+        worker.subscribe("$share/g/steps/#", 1);
+        JetStreamManagement streams = cluster.nats().jetStreamManagement();
+        ConsumerConfiguration group = streams.getConsumers("steps$1").getFirst().getConsumerConfiguration();
+        Map<String, String> metadata = new HashMap<>(group.getMetadata());
+        metadata.put(DeliveryPolicy.ORDER_BY, "topic");
+        streams.addOrUpdateConsumer(
+                "steps$1",
+                ConsumerConfiguration.builder(group).metadata(metadata).build());
+        MqttTestClient control = connect(3, v5(""));
+        control.publish("steps/a", "a1");
+        control.publish("steps/a", "a2");
+        control.publish("steps/b", "b1");
+        assertThat(List.of(worker.receive().text(), worker.receive().text())).containsExactly("a1", "b1");
+        worker.disconnect();
+
+        delete("steps");
+
+        assertThat(connect(2, v5("steps").cleanSession(false)).take(3)).containsExactly("a1", "a2", "b1");
     }
 
     @Test
