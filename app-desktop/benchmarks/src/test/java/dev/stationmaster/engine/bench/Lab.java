@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 
 /// The servers under test and the folder of their stores. Confined to the main thread.
 final class Lab implements AutoCloseable {
+    private static final String[] WITH_GRPC = {"--protocols", "mqtt,amqp,grpc"};
+
     private final Options options;
     private final Path folder;
     private final Map<ServerKind, Server> running = new EnumMap<>(ServerKind.class);
@@ -107,7 +109,7 @@ final class Lab implements AutoCloseable {
         sharesUp = isUp;
         Server server = running.get(kind);
         if (server == null) {
-            server = launch(kind, newStore(kind), nodes, isUp);
+            server = launch(kind, newStore(kind), nodes, isUp, nodes == 1 ? WITH_GRPC : new String[0]);
             running.put(kind, server);
             Ready.await(server, "ready");
         }
@@ -130,13 +132,14 @@ final class Lab implements AutoCloseable {
         return launch(kind, folder.resolve(kind.title() + "-" + name), nodes, true);
     }
 
-    private Server launch(ServerKind kind, Path store, int nodes, boolean isUp) throws IOException {
+    private Server launch(ServerKind kind, Path store, int nodes, boolean isUp, String... upOptions)
+            throws IOException {
         if (isExiting) {
             throw new IOException("The benchmark was stopped");
         }
         Path program = options.program(kind);
         Server server = isUp && ServerKind.isStationmaster(program)
-                ? Server.startUp(kind, program, store, nodes)
+                ? Server.startUp(kind, program, store, nodes, upOptions)
                 : Server.start(kind, program, store, nodes);
         started.add(server);
         return server;

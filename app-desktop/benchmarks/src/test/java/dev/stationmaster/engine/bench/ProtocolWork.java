@@ -72,7 +72,7 @@ record ProtocolWork(String name, String protocol, String label, Load load) imple
         if (ServerKind.isStationmaster(lab.options().program(kind))) {
             Server server = lab.sharedUp(kind, 1);
             JsonNode address = server.up().orElseThrow().nodes().get(0).at("/protocols/" + protocol);
-            if (!address.isString()) {
+            if (address.asString("").isEmpty()) {
                 throw new IllegalStateException(lab.options().program(kind) + " does not serve " + protocol);
             }
             // Whole batches only.

@@ -32,9 +32,10 @@ final class Server implements AutoCloseable {
     }
 
     /// Starts a cluster of `up` and returns when it is ready.
-    static Server startUp(ServerKind kind, Path program, Path data, int nodeCount) throws IOException {
+    static Server startUp(ServerKind kind, Path program, Path data, int nodeCount, String... options)
+            throws IOException {
         Server server = new Server(kind);
-        UpCluster cluster = UpCluster.start(program, data, nodeCount);
+        UpCluster cluster = UpCluster.start(program, data, nodeCount, options);
         server.up = Optional.of(cluster);
         cluster.nodes().forEach(node -> server.nodes.add(ServerNode.of(cluster, node)));
         return server;

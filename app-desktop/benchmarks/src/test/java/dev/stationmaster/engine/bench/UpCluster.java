@@ -3,6 +3,7 @@ package dev.stationmaster.engine.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -16,9 +17,10 @@ record UpCluster(StartedProcess supervisor, Path data) {
     static final String LOGIN = ",\"user\":\"" + USER + "\",\"pass\":\"" + PASSWORD + "\"";
 
     /// Returns when the cluster is ready.
-    static UpCluster start(Path program, Path data, int nodes) throws IOException {
-        List<String> command = List.of(
-                program.toString(), "up", "--json", "--nodes", "" + nodes, "--ports", "auto", "--data", "" + data);
+    static UpCluster start(Path program, Path data, int nodes, String... options) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                program.toString(), "up", "--json", "--nodes", "" + nodes, "--ports", "auto", "--data", "" + data));
+        command.addAll(List.of(options));
         return new UpCluster(StartedProcess.start(command), data);
     }
 
