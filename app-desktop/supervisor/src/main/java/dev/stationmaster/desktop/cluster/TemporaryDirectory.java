@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -20,12 +21,15 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The data directory of a temporary cluster. Its supervisor holds a lock on a marker file in it, so a directory whose
-/// marker can be locked is abandoned.
+/// marker can be locked is abandoned. The marker has the directory's name, which tells it from a copy that a user
+/// saved.
 public final class TemporaryDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(TemporaryDirectory.class);
 
@@ -39,6 +43,9 @@ public final class TemporaryDirectory {
 
     /// Windows releases the files of a process a moment after its exit, and virus scanners open them too.
     private static final Duration DELETE_TIMEOUT = Duration.ofSeconds(5);
+
+    /// The directories that this process has created.
+    private static final Set<Path> CREATED = ConcurrentHashMap.newKeySet();
 
     private final DataDirectory data;
     private final FileChannel marker;
@@ -56,8 +63,9 @@ public final class TemporaryDirectory {
                 PREFIX + ClusterIdentity.randomHex(5)));
     }
 
+    /// False in any other process than its supervisor: an ordinary cluster may be started on what was left or copied.
     static boolean isTemporary(DataDirectory data) {
-        return String.valueOf(data.root().getFileName()).startsWith(PREFIX) && Files.exists(markerFile(data));
+        return CREATED.contains(data.root());
     }
 
     /// @throws ClusterException if the directory exists: what this process did not create, it must not delete
@@ -68,7 +76,8 @@ public final class TemporaryDirectory {
             FileChannel marker =
                     FileChannel.open(markerFile(data), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             marker.lock();
-            marker.write(ByteBuffer.wrap(new byte[] {'\n'}));
+            marker.write(nameOf(data));
+            CREATED.add(data.root());
             return new TemporaryDirectory(data, marker);
         } catch (IOException cause) {
             throw ClusterException.failed(
@@ -112,8 +121,9 @@ public final class TemporaryDirectory {
                 }
                 return;
             }
-            try (FileChannel marker = FileChannel.open(markerFile(data), StandardOpenOption.WRITE)) {
-                if (marker.tryLock() != null && (marker.size() > 0 || isOld(data.root()))) {
+            try (FileChannel marker =
+                    FileChannel.open(markerFile(data), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                if (marker.tryLock() != null && (marker.size() > 0 ? isOriginal(data, marker) : isOld(data.root()))) {
                     requireNoSupervisor(data);
                     new TemporaryDirectory(data, marker).remove();
                 }
@@ -121,6 +131,17 @@ public final class TemporaryDirectory {
         } catch (IOException | OverlappingFileLockException | ClusterException cause) {
             LOG.debug("{} is in use or already removed", data, cause);
         }
+    }
+
+    private static boolean isOriginal(DataDirectory data, FileChannel marker) throws IOException {
+        ByteBuffer name = nameOf(data);
+        ByteBuffer stored = ByteBuffer.allocate(name.remaining() + 1);
+        marker.read(stored);
+        return stored.flip().equals(name);
+    }
+
+    private static ByteBuffer nameOf(DataDirectory data) {
+        return StandardCharsets.UTF_8.encode(String.valueOf(data.root().getFileName()));
     }
 
     /// A user may have started an ordinary cluster on an abandoned directory, to look at its data.

@@ -47,6 +47,26 @@ class TemporaryDirectoryTest {
     }
 
     @Test
+    void aSavedCopyIsKept() throws IOException {
+        Path original = abandoned().root();
+        Path copy = Files.move(original, parent.resolve(original.getFileName() + ".saved"));
+
+        removeAbandoned();
+
+        assertThat(copy.resolve("messages")).exists();
+    }
+
+    @Test
+    void aClusterOnAnAbandonedDirectoryIsAnOrdinaryOne() throws IOException {
+        DataDirectory own = choose();
+        TemporaryDirectory directory = TemporaryDirectory.create(own);
+
+        assertThat(TemporaryDirectory.isTemporary(own)).isTrue();
+        assertThat(TemporaryDirectory.isTemporary(abandoned())).isFalse();
+        directory.remove();
+    }
+
+    @Test
     @DisabledOnOs(OS.WINDOWS)
     void linksAreNotFollowed() throws IOException {
         Path kept = Files.move(abandoned().root(), parent.resolve("kept"));
@@ -91,7 +111,9 @@ class TemporaryDirectoryTest {
 
     private DataDirectory abandoned() throws IOException {
         DataDirectory data = choose();
-        Files.writeString(Files.createDirectory(data.root()).resolve("temporary.lock"), "\n");
+        Files.writeString(
+                Files.createDirectory(data.root()).resolve("temporary.lock"),
+                data.root().getFileName().toString());
         Files.writeString(data.root().resolve("messages"), "stored");
         return data;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
+import dev.stationmaster.testing.TestRun;
 import io.nats.client.Connection;
 import io.nats.client.Nats;
 import io.nats.client.Options;
@@ -33,8 +34,8 @@ import tools.jackson.databind.JsonNode;
 @StartsProcesses
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class TemporaryClusterTest {
-    /// A promise of the manual.
-    private static final Duration CLEANUP_LIMIT = Duration.ofSeconds(15);
+    /// The manual promises 15 s. The usual run shares a machine of unknown speed with other tests.
+    private static final Duration CLEANUP_LIMIT = Duration.ofSeconds(TestRun.isLong() ? 15 : 120);
 
     /// Stays between the test and the cluster.
     private static final List<String> PARENT = List.of("sh", "-c", "\"$@\" & wait", "sh");
@@ -170,7 +171,9 @@ class TemporaryClusterTest {
     @Test
     @LongRunOnly
     void theCommandEndsWhenRunIsKilled() throws Exception {
-        Process run = start(List.of(), "run", "--", "sh", "-c", "echo started; sleep 600; :");
+        // A signal is forwarded only after the supervisor has been told of the command.
+        String script = "trap 'echo started' HUP; kill -HUP $PPID; while :; do sleep 0.1; done";
+        Process run = start(List.of(), "run", "--", "sh", "-c", script);
         assertThat(run.inputReader(UTF_8).readLine()).isEqualTo("started");
         run.descendants().forEach(processes::add);
 
