@@ -132,6 +132,14 @@ public final class CommandLineMain extends CommandGroup {
     /// front, which takes longer than most commands run.
     private static CommandLine commandLineFor(String[] arguments) {
         Command root = CommandLineMain.class.getAnnotation(Command.class);
+        if (arguments.length == 1 && List.of("--help", "-h").contains(arguments[0])) {
+            CommandSpec overview = summary(root).mixinStandardHelpOptions(true);
+            for (Class<?> command : root.subcommands()) {
+                CommandSpec summary = summary(command.getAnnotation(Command.class));
+                overview.addSubcommand(summary.name(), summary);
+            }
+            return configure(new CommandLine(overview));
+        }
         for (Class<?> command : root.subcommands()) {
             if (arguments.length > 0
                     && command.getAnnotation(Command.class).name().equals(arguments[0])) {
@@ -139,6 +147,13 @@ public final class CommandLineMain extends CommandGroup {
             }
         }
         return commandLine();
+    }
+
+    /// What the list of commands shows of a command.
+    private static CommandSpec summary(Command command) {
+        CommandSpec spec = CommandSpec.create().name(command.name()).aliases(command.aliases());
+        spec.usageMessage().description(command.description()).hidden(command.hidden());
+        return spec;
     }
 
     private static CommandLine configure(CommandLine line) {

@@ -171,6 +171,14 @@ class CommandLineTest {
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("--port-base").contains("Ctrl-C");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--help", "-h"})
+    void theListOfCommandsIsThatOfTheFullModel(String option) {
+        assertThat(run(option)).isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .isEqualTo(CommandLineMain.commandLine().getUsageMessage());
+    }
+
     @Test
     void theVersionIsThatOfTheBuild() {
         assertThat(run("--version")).isZero();

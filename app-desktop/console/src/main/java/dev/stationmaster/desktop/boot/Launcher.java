@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.boot;
 
 import dev.stationmaster.desktop.cli.CommandLineMain;
 import dev.stationmaster.desktop.cli.ConsoleOptions;
+import dev.stationmaster.desktop.cli.Version;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.remote.ConsoleRequest;
 import dev.stationmaster.desktop.system.ConsoleLog;
@@ -21,6 +22,10 @@ public final class Launcher {
         String[] words = OperatingSystem.current() == OperatingSystem.WINDOWS
                 ? WindowsArguments.ofThisProcess(arguments)
                 : arguments;
+        if (Version.isRequested(words)) {
+            System.out.println(Version.line());
+            return;
+        }
         boolean isService = words.length > 1 && List.of("node", "gateway").contains(words[0]) && words[1].equals("run");
         if (isService || (words.length > 0 && List.of("up", "broker").contains(words[0]))) {
             ProcessLog.tellMore();

@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.cluster.ProcessSession;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -111,6 +112,33 @@ class LauncherTest {
     void aJvmOptionOverridesTheNettyDefault() throws Exception {
         assertThat(brokerProperties("-Dio.netty.leakDetection.level=paranoid"))
                 .containsEntry("io.netty.leakDetection.level", "paranoid");
+    }
+
+    @Test
+    void theVersionNeedsNeitherTheParserNorJson() throws Exception {
+        assertThat(loadedClasses(Launcher.class.getName(), "--version"))
+                .contains("dev.stationmaster.metadata.Release")
+                .doesNotContain("picocli.CommandLine")
+                .noneMatch(name -> name.startsWith("tools.jackson."));
+    }
+
+    @Test
+    void theListOfCommandsDoesNotBuildTheirOptions() throws Exception {
+        assertThat(loadedClasses(Launcher.class.getName(), "--help"))
+                .contains("dev.stationmaster.desktop.cli.UpCommand")
+                .doesNotContain("dev.stationmaster.desktop.cli.ProtocolOptions");
+    }
+
+    private List<String> loadedClasses(String... mainAndArguments) throws Exception {
+        Path log = home.resolve("classes.log");
+        List<String> arguments = new ArrayList<>(List.of("-Xlog:class+load:file=" + log + ":none"));
+        arguments.addAll(List.of(mainAndArguments));
+        Process process = java(arguments);
+        process.getInputStream().transferTo(OutputStream.nullOutputStream());
+        assertThat(process.waitFor()).isZero();
+        return Files.readAllLines(log).stream()
+                .map(line -> line.split(" ", 2)[0])
+                .toList();
     }
 
     /// The system properties of a running bare broker.
