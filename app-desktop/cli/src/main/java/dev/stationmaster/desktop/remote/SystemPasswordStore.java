@@ -31,10 +31,7 @@ public final class SystemPasswordStore implements PasswordStore {
     /// Reads the password back, because a store may alter or drop it without reporting an error.
     @Override
     public boolean tryWrite(String account, String password) {
-        boolean isStored = call(store -> store.add(
-                                PREFIX + encode(account),
-                                new StoredCredential(
-                                        encode(account), encode(password).toCharArray())))
+        boolean isStored = call(store -> Writes.add(store, encode(account), encode(password)))
                         .orElse(false)
                 && read(account).equals(Optional.of(password));
         if (!isStored) {
@@ -64,6 +61,14 @@ public final class SystemPasswordStore implements PasswordStore {
                     "Failed to use the system's credential store: {}",
                     failure.getClass().getName());
             return Optional.empty();
+        }
+    }
+
+    /// Verifying this code loads a class from the library's signed JAR. In the outer class, which is in the AOT cache,
+    /// it would make every JVM that uses the cache check that signature when it starts.
+    private static final class Writes {
+        static boolean add(SecretStore<StoredCredential> store, String account, String password) {
+            return store.add(PREFIX + account, new StoredCredential(account, password.toCharArray()));
         }
     }
 }

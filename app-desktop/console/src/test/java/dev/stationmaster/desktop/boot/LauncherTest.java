@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.tools.attach.VirtualMachine;
 import dev.stationmaster.desktop.cluster.DetachedSupervisor;
 import dev.stationmaster.desktop.cluster.ProcessSession;
+import dev.stationmaster.desktop.remote.SystemPasswordStore;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
@@ -127,6 +128,19 @@ class LauncherTest {
         assertThat(loadedClasses(Launcher.class.getName(), "--help"))
                 .contains("dev.stationmaster.desktop.cli.UpCommand")
                 .doesNotContain("dev.stationmaster.desktop.cli.ProtocolOptions");
+    }
+
+    @Test
+    void linkingThePasswordStoreLoadsNothingFromItsSignedLibrary() throws Exception {
+        assertThat(loadedClasses(PasswordStoreProbe.class.getName()))
+                .contains(SystemPasswordStore.class.getName())
+                .noneMatch(name -> name.startsWith("com.microsoft."));
+    }
+
+    static final class PasswordStoreProbe {
+        public static void main(String[] arguments) {
+            var _ = new SystemPasswordStore();
+        }
     }
 
     private List<String> loadedClasses(String... mainAndArguments) throws Exception {
