@@ -145,7 +145,8 @@ public final class SupervisorClient {
 
     private static JsonNode answer(Path socket, Map<String, ?> request, Duration patience) {
         CompletableFuture<JsonNode> reply = new CompletableFuture<>();
-        Thread asking = Thread.ofVirtual().name("supervisor-call").start(() -> {
+        // I/O on a virtual thread starts the JDK's poller threads, for which a command's JVM waits 300 ms at its exit.
+        Thread asking = Thread.ofPlatform().daemon().name("supervisor-call").start(() -> {
             try {
                 reply.complete(Json.mapper().readTree(exchange(socket, Json.bytes(request))));
             } catch (IOException | JacksonException e) {

@@ -107,7 +107,9 @@ final class StatusCommand implements Callable<Integer> {
 
     /// Prints the problems below the state, or the state as JSON with the problems in a field of its own.
     private void finish(Object state, int nodes, Callable<AttentionView> request) throws InterruptedException {
-        ObjectNode json = CommandLineMain.JSON.valueToTree(state);
+        // Building the serializers is slow, and text needs none.
+        ObjectNode json =
+                remote.json() ? CommandLineMain.JSON.valueToTree(state) : CommandLineMain.JSON.createObjectNode();
         List<String> lines = new ArrayList<>();
         if (!healthOnly) {
             Attention attention = attention(request, new AttentionOutput(remote, nodes));
@@ -120,7 +122,7 @@ final class StatusCommand implements Callable<Integer> {
 
     private Attention attention(Callable<AttentionView> request, AttentionOutput output) throws InterruptedException {
         FutureTask<AttentionView> task = new FutureTask<>(request);
-        Thread.ofVirtual().name("attention").start(task);
+        Thread.ofPlatform().daemon().name("attention").start(task);
         try {
             AttentionView view = task.get(ATTENTION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return new Attention(view, output.lines(view, System.currentTimeMillis()));

@@ -77,6 +77,9 @@ public final class ApiClient implements AutoCloseable {
         // Nothing that handles an answer waits; a pool would be woken five times for each.
         client.executor(Runnable::run);
         credentials.context().ifPresent(client::sslContext);
+        if ("http".equals(credentials.api().getScheme())) {
+            client.sslContext(new DisabledTlsContext());
+        }
         this.http = client.build();
     }
 

@@ -151,7 +151,8 @@ public final class HealthProbe {
         }
     }
 
+    /// I/O on a virtual thread starts the JDK's poller threads, for which a command's JVM waits 300 ms at its exit.
     private static <T> CompletableFuture<T> async(Supplier<T> work) {
-        return CompletableFuture.supplyAsync(work, Thread.ofVirtual().name("health-probe")::start);
+        return CompletableFuture.supplyAsync(work, Thread.ofPlatform().daemon().name("health-probe")::start);
     }
 }

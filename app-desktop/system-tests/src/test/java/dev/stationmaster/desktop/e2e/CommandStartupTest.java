@@ -1,0 +1,47 @@
+package dev.stationmaster.desktop.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.desktop.boot.Launcher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What short commands must not initialize, because it would take longer than their work.
+@NeedsPosix
+@UsesSharedClusters
+class CommandStartupTest {
+    private final RunningCluster cluster = SharedClusters.singleNode();
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "produce command-startup message"})
+    void aCommandStartsNeitherTlsNorThePollerOfVirtualThreads(String arguments) throws IOException {
+        Path log = directory.resolve("classes.log");
+        // Without the launcher script, since all classes of an AOT cache count as loaded.
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Xlog:class+load:file=" + log + ":none",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Launcher.class.getName()));
+        command.addAll(List.of(arguments.split(" ")));
+        command.addAll(List.of("--data", cluster.data().toString()));
+
+        Product.Result result = Product.run(Duration.ofMinutes(2), command);
+
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(Files.readAllLines(log).stream().map(line -> line.split(" ", 2)[0]))
+                .contains("java.net.http.HttpClient")
+                .doesNotContain("sun.security.ssl.SSLContextImpl", "sun.nio.ch.Poller");
+    }
+}
