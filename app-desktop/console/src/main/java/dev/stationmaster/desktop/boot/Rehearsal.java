@@ -17,7 +17,7 @@ public final class Rehearsal {
         String api = words[0];
         Thread.ofPlatform().daemon().start(() -> run("broker", "--port", "0", "--store", words[1]));
         Thread.ofPlatform().daemon().start(Rehearsal::endLater);
-        run("station", "ls", "--api", api);
+        run("station", "ls", "--api", api, "--password", ClusterOptions.DEFAULT_PASSWORD);
         ConsoleMain.main(new String[] {"--api", api, "--password", ClusterOptions.DEFAULT_PASSWORD});
     }
 
