@@ -59,7 +59,7 @@ find_maven() {
 }
 
 # Runs a cluster of three for a moment, with messages, and keeps what its JVMs loaded and learnt in the folder $2: node.aot,
-# gateway.aot and, for the console and short commands, stationmaster.aot. Programs that start with them are ready in half
+# gateway.aot, supervisor.aot, cli.aot and the console's stationmaster.aot. Programs that start with them are ready in half
 # the time. $1 is the folder of the Java runtime, $3 the class path, $4 the modules with native access: those of the
 # rehearsal must be those of the program. $5, if given, names the one function below that is to run.
 rehearse() {
@@ -70,7 +70,10 @@ rehearse() {
   # An archive gets no machine code: that would be for this processor, and a package runs on others.
   set -- "$1/bin/java" -XX:+UseSerialGC "--enable-native-access=$4" --sun-misc-unsafe-memory-access=allow \
     -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -Dio.netty.jfr.enabled=false -Xlog:disable -cp "$3"
-  STATIONMASTER_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 "$@" -XX:TieredStopAtLevel=1 dev.stationmaster.desktop.boot.Launcher \
+  supervisor_cache=
+  [ "$parts" != rehearse_all ] || supervisor_cache=$stage/supervisor.aot
+  STATIONMASTER_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 "$@" -XX:TieredStopAtLevel=1 \
+    ${supervisor_cache:+-XX:-AOTRecordTraining "-XX:AOTCacheOutput=$supervisor_cache"} dev.stationmaster.desktop.boot.Launcher \
     up --nodes 3 --ports auto --data "$stage/data" --json >"$stage/cluster" 2>"$stage/cluster.log" </dev/null &
   cluster=$!
   # In the background it does not hear Ctrl-C.
@@ -82,6 +85,8 @@ rehearse() {
   kill $cluster 2>/dev/null || true
   wait $cluster || true
   trap - INT TERM
+  # The supervisor writes its cache when it exits.
+  if [ $rehearsed = 0 ] && [ -n "$supervisor_cache" ]; then mv "$supervisor_cache" "$archives" || rehearsed=1; fi
   rm -rf "$stage/data"
   return $rehearsed
 }
@@ -89,7 +94,7 @@ rehearse() {
 rehearse_all() {
   # To copy these takes a new cluster a moment, to unpack them seconds.
   rm -rf "$archives/postgres-unpacked" && cp -RP "$stage/data/postgres-bin" "$archives/postgres-unpacked"
-  rehearse_node "$@" && rehearse_gateway "$@" && rehearse_console "$@"
+  rehearse_commands "$@" && rehearse_node "$@" && rehearse_gateway "$@" && rehearse_console "$@"
 }
 
 # Waits until the program with the pid $2 has said in the file $1 that it is ready.
@@ -100,6 +105,12 @@ await_ready() {
     [ $tries -le 3000 ] && kill -0 "$2" 2>/dev/null || return 1
     sleep 0.1
   done
+}
+
+rehearse_commands() {
+  "$@" -XX:TieredStopAtLevel=1 -XX:-AOTRecordTraining -XX:AOTCacheOutput="$stage/cli.aot" \
+    dev.stationmaster.desktop.boot.CommandTrainingMain "$stage/data" >"$stage/commands.log" 2>&1 </dev/null &&
+    [ -s "$stage/cli.aot" ]
 }
 
 # The first node is stopped and runs once more by itself, under load: its JVM writes the archive when it ends, which takes

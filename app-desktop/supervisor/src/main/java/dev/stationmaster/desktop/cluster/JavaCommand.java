@@ -51,7 +51,7 @@ final class JavaCommand {
     }
 
     static List<String> supervisor(List<Path> classPath, String mainClass, String... options) {
-        List<String> command = java(classPath, mainClass, "stationmaster.aot", "-Xms12m", "-Xmx64m");
+        List<String> command = java(classPath, mainClass, "supervisor.aot", "-Xms12m", "-Xmx64m");
         command.addAll(command.indexOf("-cp"), List.of(options));
         return command;
     }
