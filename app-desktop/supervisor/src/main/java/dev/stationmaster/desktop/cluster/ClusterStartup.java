@@ -14,7 +14,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/// The startup sequence: database and nodes in parallel, then the gateway and a login at each node in parallel.
+/// The startup sequence: database and nodes in parallel, then the gateway, then a login at each node.
 final class ClusterStartup {
     private static final Duration LOGIN_PATIENCE = Duration.ofMinutes(1);
 
@@ -64,9 +64,9 @@ final class ClusterStartup {
         boolean known = knowsRootPassword(
                 made.plan(), RootPassword.storeWaiting(made.plan()).orElse(database.join()));
         CompletableFuture<JsonNode> gateway = processControl.launch(made.gateway());
-        awaitLogin(made.plan(), known, nodes);
         processControl.await(gateway, List.of());
         gateway.join().path("warnings").forEach(warning -> notice.accept(warning.asString()));
+        awaitLogin(made.plan(), known, nodes);
         return nodes.problems();
     }
 

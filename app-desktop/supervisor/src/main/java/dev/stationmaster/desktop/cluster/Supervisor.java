@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 /// Starts a cluster, keeps it running and stops it.
 ///
 /// Start: lock, identity, what a dead supervisor left, ports; then PostgreSQL with its migrations and the nodes at
-/// the same time (a node needs no database to be ready), then the gateway and a login as root at each node. A
+/// the same time (a node needs no database to be ready), then the gateway, then a login as root at each node. A
 /// quorum of the nodes is enough. Stop is the reverse.
 ///
 /// State is confined to the [SupervisorLoop]; `start`, `stop` and `awaitStopped` are for other

@@ -1,18 +1,12 @@
 package dev.stationmaster.desktop.cluster;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
-/// Stands for the gateway: says that it is ready and ends with its stdin. It is not ready while node 1 has a file
-/// `awaits-login`.
+/// Stands for the gateway: says that it is ready and ends with its stdin.
 public final class FakeGatewayMain {
     private FakeGatewayMain() {}
 
-    public static void main(String[] args) throws IOException, InterruptedException {
-        while (args.length == 2 && Files.exists(Path.of(args[1]).resolveSibling("../node-1/awaits-login"))) {
-            Thread.sleep(20);
-        }
+    public static void main(String[] args) throws IOException {
         System.out.println("{\"event\":\"ready\",\"data\":\"für\"}");
         awaitEndOfInput();
     }

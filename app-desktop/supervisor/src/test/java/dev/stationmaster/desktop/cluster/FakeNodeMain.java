@@ -20,7 +20,7 @@ import tools.jackson.core.json.JsonFactory;
 /// `fail` in its directory makes it end with an error line; while a file `closed` is there, nobody is let in. It
 /// writes its version into the file `version`, and knows a cluster in which all are in step. It refuses to start
 /// without `disk.json`, and reports a damaged Raft log while `streams/meta/damaged` exists. With a file `slow-stop`,
-/// it takes six seconds to stop, and then deletes the file. A login deletes the file `awaits-login`.
+/// it takes six seconds to stop, and then deletes the file.
 public final class FakeNodeMain {
     private FakeNodeMain() {}
 
@@ -94,8 +94,6 @@ public final class FakeNodeMain {
             }
             boolean known = connect.contains("\"root\"") || connect.contains("\"$sm\"");
             String reply = known && !Files.exists(closed) ? answer : "-ERR 'Authorization Violation'\r\n";
-            Path firstLogin = closed.resolveSibling("awaits-login");
-            Files.deleteIfExists(firstLogin);
             client.getOutputStream().write(reply.getBytes(StandardCharsets.UTF_8));
         } catch (IOException gone) {
             // As a broker would.

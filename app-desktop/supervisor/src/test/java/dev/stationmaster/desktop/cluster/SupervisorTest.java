@@ -164,15 +164,6 @@ class SupervisorTest {
     }
 
     @Test
-    void theLoginAtTheNodesDoesNotWaitForTheGateway() throws IOException {
-        Path marker = Files.createFile(directory.resolve("data/node-1/awaits-login"));
-        Supervisor supervisor = ClusterFixture.supervisor(data().root(), 1);
-        supervisors.add(supervisor);
-        assertThat(supervisor.start(notices::add).gatewayPid()).isPositive();
-        assertThat(marker).doesNotExist();
-    }
-
-    @Test
     void aGatewayThatEndsWhileTheClusterStillStartsComesBack() throws IOException {
         // Until somebody is let in, the start goes on.
         Path closed = Files.createFile(directory.resolve("data/node-1/closed"));
