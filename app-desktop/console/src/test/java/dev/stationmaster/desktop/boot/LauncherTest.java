@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import com.sun.tools.attach.VirtualMachine;
 import dev.stationmaster.desktop.cluster.DetachedSupervisor;
 import dev.stationmaster.desktop.cluster.ProcessSession;
+import dev.stationmaster.desktop.remote.SystemPasswordStore;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -111,6 +113,46 @@ class LauncherTest {
     void aJvmOptionOverridesTheNettyDefault() throws Exception {
         assertThat(brokerProperties("-Dio.netty.leakDetection.level=paranoid"))
                 .containsEntry("io.netty.leakDetection.level", "paranoid");
+    }
+
+    @Test
+    void theVersionNeedsNeitherTheParserNorJson() throws Exception {
+        assertThat(loadedClasses(Launcher.class.getName(), "--version"))
+                .contains("dev.stationmaster.metadata.Release")
+                .doesNotContain("picocli.CommandLine")
+                .noneMatch(name -> name.startsWith("tools.jackson."));
+    }
+
+    @Test
+    void theListOfCommandsDoesNotBuildTheirOptions() throws Exception {
+        assertThat(loadedClasses(Launcher.class.getName(), "--help"))
+                .contains("dev.stationmaster.desktop.cli.UpCommand")
+                .doesNotContain("dev.stationmaster.desktop.cli.ProtocolOptions");
+    }
+
+    @Test
+    void linkingThePasswordStoreLoadsNothingFromItsSignedLibrary() throws Exception {
+        assertThat(loadedClasses(PasswordStoreProbe.class.getName()))
+                .contains(SystemPasswordStore.class.getName())
+                .noneMatch(name -> name.startsWith("com.microsoft."));
+    }
+
+    static final class PasswordStoreProbe {
+        public static void main(String[] arguments) {
+            var _ = new SystemPasswordStore();
+        }
+    }
+
+    private List<String> loadedClasses(String... mainAndArguments) throws Exception {
+        Path log = home.resolve("classes.log");
+        List<String> arguments = new ArrayList<>(List.of("-Xlog:class+load:file=" + log + ":none"));
+        arguments.addAll(List.of(mainAndArguments));
+        Process process = java(arguments);
+        process.getInputStream().transferTo(OutputStream.nullOutputStream());
+        assertThat(process.waitFor()).isZero();
+        return Files.readAllLines(log).stream()
+                .map(line -> line.split(" ", 2)[0])
+                .toList();
     }
 
     /// The system properties of a running bare broker.
