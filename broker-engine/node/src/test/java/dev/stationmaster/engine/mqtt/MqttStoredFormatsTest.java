@@ -149,6 +149,16 @@ class MqttStoredFormatsTest {
     }
 
     @Test
+    void whatAClientHasReceivedWithQos2() {
+        String json = """
+                {"version":1,"session":"s","generations":[],"incoming":{},"outgoing":{},
+                "received":[{"stationId":4,"station":"plant","partition":1,"sequence":8}]}""";
+
+        assertThat(RecordJson.read("k", bytes(json), Qos2State.Image.class).received())
+                .containsExactly(new MessagePosition(4, "plant", 1, 8));
+    }
+
+    @Test
     void aRetainedMessage() {
         byte[] json = bytes("""
                 {"version":1,"position":{"stationId":4,"station":"a","partition":1,"sequence":8},"message":%s}""".formatted(MESSAGE.replace("aGk=", "")));
