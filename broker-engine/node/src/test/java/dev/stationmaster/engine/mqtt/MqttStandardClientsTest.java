@@ -18,6 +18,7 @@ import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import dev.stationmaster.testing.IntegrationTest;
 import io.netty.handler.codec.mqtt.MqttConnAckMessage;
+import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttProperties;
@@ -266,6 +267,34 @@ class MqttStandardClientsTest extends MqttClusterSupport {
                 .extracting(Received::text, Received::id, Received::dup, Received::retain)
                 .containsExactly("2", unacknowledged.id(), true, true);
         assertThat(second.take(values.size() - 3)).isEqualTo(values.subList(3, values.size()));
+    }
+
+    @Test
+    void aSessionThatLeftRightAfterSubscribingGetsNoLaterMessageAsRetained() throws Exception {
+        MqttTestClient admin = connect(v5(""));
+        admin.publish(message("hasty/other", "creates the table", 1).retained(true));
+        MqttTestClient first = connect(v3("hasty").cleanSession(false));
+        first.send(MqttMessageBuilders.subscribe()
+                .messageId(1)
+                .addSubscription(MqttQoS.AT_LEAST_ONCE, "hasty/state")
+                .build());
+        first.send(MqttMessage.DISCONNECT);
+        first.awaitClose();
+        RecordTable sessions = cluster.services(1).table(SessionRecords.TABLE);
+        eventually()
+                .until(() ->
+                        SessionRecord.parse(sessions.get("mqtt-hasty").join().orElseThrow())
+                                        .presence()
+                                        .state()
+                                == SessionRecord.State.DISCONNECTED);
+        admin.publish(message("hasty/state", "while offline", 0).retained(true));
+        RecordTable retained = cluster.services(1).table(RetainedMessages.TABLE);
+        eventually().until(() -> retained.get("hasty/state").join().isPresent());
+
+        MqttTestClient second = connect(v3("hasty").cleanSession(false));
+        admin.publish("hasty/state", "later");
+
+        assertThat(second.take(1)).containsExactly("later");
     }
 
     @Test

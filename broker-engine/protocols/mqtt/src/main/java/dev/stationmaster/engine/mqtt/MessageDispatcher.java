@@ -103,8 +103,12 @@ final class MessageDispatcher {
 
     /// Notes what the next connection must send again. Completes when the acknowledgements so far have taken effect.
     CompletableFuture<Void> suspend() {
-        noteResumeState();
-        return saved.settled();
+        CompletableFuture<Void> checked =
+                qos2.isDurable() ? retained.endEmptyPasses() : CompletableFuture.completedFuture(null);
+        return checked.thenCompose(_ -> {
+            noteResumeState();
+            return saved.settled();
+        });
     }
 
     private void noteResumeState() {

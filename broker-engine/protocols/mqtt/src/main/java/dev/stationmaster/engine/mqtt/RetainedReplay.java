@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -26,6 +27,8 @@ import org.slf4j.LoggerFactory;
 final class RetainedReplay {
     private static final Logger LOG = LoggerFactory.getLogger(RetainedReplay.class);
     private static final long SECOND_PASS_MILLIS = 250;
+
+    private static final long CLOSING_READ_SECONDS = 3;
 
     /// How many filters have a page read ahead.
     private static final int READS_MAX = 32;
@@ -60,6 +63,7 @@ final class RetainedReplay {
 
         final ArrayDeque<StoredRecord> page = new ArrayDeque<>(1);
         long through;
+        CompletableFuture<?> read = CompletableFuture.completedFuture(null);
         boolean isReading;
         boolean isLastPage;
 
@@ -128,6 +132,26 @@ final class RetainedReplay {
                 .collect(Collectors.toMap(pass -> pass.subscription.filter().text(), pass -> pass.sent));
     }
 
+    /// For a closed connection: ends the passes whose next page shows that they have nothing more to send. A resumed
+    /// pass
+    /// cannot tell a topic's first value from one that replaced a value that was due, and would send both.
+    CompletableFuture<Void> endEmptyPasses() {
+        if (passes.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        List<Pass> first = passes.values().stream().limit(READS_MAX).toList();
+        first.forEach(this::read);
+        CompletableFuture<Void> reads = CompletableFuture.allOf(
+                        first.stream().map(pass -> pass.read).toArray(CompletableFuture<?>[]::new))
+                .exceptionally(_ -> null)
+                .completeOnTimeout(null, CLOSING_READ_SECONDS, TimeUnit.SECONDS);
+        return scope.client().onExecutor(reads).thenRun(() -> passes.values().removeIf(this::isEmpty));
+    }
+
+    private boolean isEmpty(Pass pass) {
+        return pass.isLastPage && pass.page.stream().allMatch(record -> deliverable(pass, record) == null);
+    }
+
     void cancel(TopicFilter filter) {
         passes.remove(filter);
         Future<?> scheduled = secondPasses.remove(filter);
@@ -184,23 +208,26 @@ final class RetainedReplay {
                 .map(reader -> reader.subscription.filter())
                 .reduce(TopicFilter::widenedTo)
                 .orElseThrow();
-        scope.client().onExecutor(retained.page(filter, pass.through)).whenComplete((page, failure) -> {
-            if (failure != null) {
-                scope.connection().fail(failure);
-                return;
-            }
-            if (readers.size() == 1) {
-                pass.page.addAll(page.records());
-            } else {
-                distribute(page.records(), Set.copyOf(readers));
-            }
-            for (Pass reader : readers) {
-                reader.isReading = false;
-                reader.through = page.through();
-                reader.isLastPage = page.isLast();
-            }
-            onProgress.run();
-        });
+        CompletableFuture<?> read = scope.client()
+                .onExecutor(retained.page(filter, pass.through))
+                .whenComplete((page, failure) -> {
+                    if (failure != null) {
+                        scope.connection().fail(failure);
+                        return;
+                    }
+                    if (readers.size() == 1) {
+                        pass.page.addAll(page.records());
+                    } else {
+                        distribute(page.records(), Set.copyOf(readers));
+                    }
+                    for (Pass reader : readers) {
+                        reader.isReading = false;
+                        reader.through = page.through();
+                        reader.isLastPage = page.isLast();
+                    }
+                    onProgress.run();
+                });
+        readers.forEach(reader -> reader.read = read);
     }
 
     /// The passes that share its next read, which then returns all topics with their common first levels.
