@@ -48,7 +48,9 @@ final class CommandChecker {
             return Optional.empty();
         }
         for (String argument : arguments) {
-            if (argument.startsWith("--")) {
+            if (argument.equals("--")) {
+                break;
+            } else if (argument.startsWith("--")) {
                 if (command.findOption(argument.replaceAll("=.*", "")) == null) {
                     return Optional.of(text + ": unknown option " + argument);
                 }
