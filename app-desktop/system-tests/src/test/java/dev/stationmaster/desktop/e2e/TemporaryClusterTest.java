@@ -172,7 +172,7 @@ class TemporaryClusterTest {
     @LongRunOnly
     void theCommandEndsWhenRunIsKilled() throws Exception {
         // A signal is forwarded only after the supervisor has been told of the command.
-        String script = "trap 'echo started' HUP; kill -HUP $PPID; while :; do sleep 0.1; done";
+        String script = "trap 'trap - TERM; echo started' TERM; kill -TERM $PPID; while :; do sleep 0.1; done";
         Process run = start(List.of(), "run", "--", "sh", "-c", script);
         assertThat(run.inputReader(UTF_8).readLine()).isEqualTo("started");
         run.descendants().forEach(processes::add);
