@@ -298,6 +298,15 @@ class MqttStandardClientsTest extends MqttClusterSupport {
     }
 
     @Test
+    void aRepeatedReleaseSucceeds() throws Exception {
+        MqttTestClient client = connect(v5(""));
+
+        client.reply(MqttMessageType.PUBREL, 7, 0);
+
+        assertThat(code(client.next(MqttMessageType.PUBCOMP))).isZero();
+    }
+
+    @Test
     void anOfflineSessionCollectsQos0OnlyFromAStationThatItSubscribedTo() throws Exception {
         cluster.createStation("logged", 1);
         MqttTestClient device = connect(v3("dozer").cleanSession(false));

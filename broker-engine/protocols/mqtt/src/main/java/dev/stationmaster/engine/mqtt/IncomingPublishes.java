@@ -112,9 +112,8 @@ final class IncomingPublishes {
 
     void handleRelease(int packetId) {
         Pending entry = enqueue(PacketWriter.PUBCOMP, packetId, 0);
-        if (!qos2.endIncoming(packetId)) {
-            entry.code = ReasonCode.PACKET_IDENTIFIER_NOT_FOUND;
-        }
+        // A PUBREL that is repeated after a reconnect succeeds too: MQTT.js would fail the stored publish at 0x92.
+        qos2.endIncoming(packetId);
         completeAfter(entry, qos2.save());
         applyBackpressure();
     }
