@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.engine.CoreShare;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.io.File;
 import java.nio.file.Files;
@@ -19,8 +20,11 @@ final class JavaCommand {
 
     private JavaCommand() {}
 
-    static List<String> node(List<Path> classPath, String mainClass, long heapMebibytes, List<String> properties) {
+    /// @param nodes how many share this machine
+    static List<String> node(
+            List<Path> classPath, String mainClass, long heapMebibytes, int nodes, List<String> properties) {
         List<String> options = new ArrayList<>(properties);
+        options.add("-D" + CoreShare.NODES_PROPERTY + "=" + nodes);
         options.addAll(List.of("-Xms96m", "-Xmx" + heapMebibytes + "m", "-XX:MaxDirectMemorySize=256m"));
         return java(classPath, mainClass, "node.aot", withUserOptions(options.toArray(String[]::new)));
     }

@@ -105,6 +105,7 @@ final class SupervisedNodes {
                 releases.classPath(Supervised.nodeName(node)),
                 programs.nodeMain(),
                 memory.mebibytes(),
+                plan().nodes().size(),
                 NodeLimits.nodeOptions(options.data()));
         command.addAll(
                 List.of("--config", plan().writeNodeConfig(node, disks.ids()).toString()));

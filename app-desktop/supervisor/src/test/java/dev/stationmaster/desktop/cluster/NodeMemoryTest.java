@@ -71,6 +71,7 @@ class NodeMemoryTest {
                         Installation.ofThisProcess().classPath(),
                         LargeNodeMain.class.getName(),
                         memory.mebibytes(),
+                        1,
                         List.of()),
                 // In no folder, so that nothing is written while the test's own is deleted.
                 new BoundedLog(directory.resolve("none/log")),
