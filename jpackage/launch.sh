@@ -10,6 +10,20 @@ case ${1:-} in
   '' | --data* | --api* | --autostart) memory="-Xms128m -Xmx512m" ;;
   *) memory="-Xms12m -Xmx256m" ;;
 esac
+# A node gets G1 from four cores, unless the user's options name a collector. The supervisor's NodeCollector does the same.
+case "${1:-} ${2:-}" in
+  'broker '* | 'node run')
+    cores=$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 1)
+    # Neither program knows a container's CPU limit.
+    if [ -r /sys/fs/cgroup/cpu.max ] && read -r quota period </sys/fs/cgroup/cpu.max && [ "$quota" != max ]; then
+      [ $((quota / period)) -ge "$cores" ] || cores=$((quota / period))
+    fi
+    case "${STATIONMASTER_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} " in
+      *-XX:[+-]Use*GC[[:space:]]*) ;;
+      *) [ "$cores" -lt 4 ] || memory="$memory -XX:-UseSerialGC -XX:+UseG1GC" ;;
+    esac
+    ;;
+esac
 # Without a supervisor, this JVM is the node or the gateway.
 case "${1:-} ${2:-}" in
   'node run' | 'gateway run') memory="$memory -XX:+ExitOnOutOfMemoryError ${STATIONMASTER_JAVA_OPTIONS:-}" ;;

@@ -7,13 +7,19 @@ import java.util.regex.Pattern;
 
 /// Measures the heap of another JVM with `jcmd`.
 public final class JvmHeap {
-    private static final Pattern USED_KILOBYTES = Pattern.compile("total \\d+K, used (\\d+)K");
+    /// The serial collector prints a line for each generation, and G1 one for the heap.
+    private static final Pattern USED_KILOBYTES = Pattern.compile("(?:total|committed) \\d+K, used (\\d+)K");
 
     private JvmHeap() {}
 
     /// Returns the megabytes in use after a full collection.
     public static long liveMegabytes(long pid) throws IOException, InterruptedException {
         jcmd(pid, "GC.run");
+        return usedMegabytes(pid);
+    }
+
+    /// Returns the megabytes in use, garbage included.
+    public static long usedMegabytes(long pid) throws IOException, InterruptedException {
         return USED_KILOBYTES
                         .matcher(jcmd(pid, "GC.heap_info"))
                         .results()

@@ -92,16 +92,13 @@ public final class Soak {
     }
 
     private static void print(int minute, double rate, long pid) throws Exception {
-        String heap = jcmd(pid, "GC.heap_info");
         String nativeMemory = jcmd(pid, "VM.native_memory", "summary");
         System.out.printf(
                 "%6d %,11.0f %13.0f %14.0f %19.0f %21.0f%n",
                 minute,
                 rate,
                 kilobytes(Files.readString(Path.of("/proc/" + pid + "/status")), "VmRSS:\\s+(\\d+) kB") / 1024,
-                (kilobytes(heap, "DefNew\\s+total \\d+K, used (\\d+)K")
-                                + kilobytes(heap, "Tenured\\s+total \\d+K, used (\\d+)K"))
-                        / 1024,
+                (double) JvmHeap.usedMegabytes(pid),
                 kilobytes(nativeMemory, "Java Heap \\(reserved=\\d+KB, committed=(\\d+)KB") / 1024,
                 kilobytes(nativeMemory, "Other \\(reserved=\\d+KB, committed=(\\d+)KB") / 1024);
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// They get a collector, memory limits and the AOT cache; the JIT compiler keeps its defaults.
 final class JavaCommand {
     /// Further JVM options for nodes and gateway, separated by spaces. They come last, so they override ours.
-    private static final String OPTIONS_VARIABLE = "STATIONMASTER_JAVA_OPTIONS";
+    static final String OPTIONS_VARIABLE = "STATIONMASTER_JAVA_OPTIONS";
 
     private JavaCommand() {}
 
@@ -25,6 +25,7 @@ final class JavaCommand {
             List<Path> classPath, String mainClass, long heapMebibytes, int nodes, List<String> properties) {
         List<String> options = new ArrayList<>(properties);
         options.add("-D" + CoreShare.NODES_PROPERTY + "=" + nodes);
+        options.addAll(NodeCollector.options(CoreShare.ofEach(nodes), System.getenv()));
         options.addAll(List.of("-Xms96m", "-Xmx" + heapMebibytes + "m", "-XX:MaxDirectMemorySize=256m"));
         return java(classPath, mainClass, "node.aot", withUserOptions(options.toArray(String[]::new)));
     }

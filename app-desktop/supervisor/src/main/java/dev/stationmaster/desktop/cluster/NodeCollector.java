@@ -1,0 +1,29 @@
+package dev.stationmaster.desktop.cluster;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// Chooses the garbage collector of a node. `jpackage/launch.sh` has the same rule for a node without a supervisor.
+///
+/// The serial collector needs the least CPU and memory, but a full collection of a large heap outlasts the election
+/// timeout. G1 avoids that where it has cores for its concurrent work.
+final class NodeCollector {
+    private static final int G1_CORES_MIN = 4;
+    private static final Pattern CHOICE = Pattern.compile("-XX:[+-]Use\\w+GC\\b");
+    private static final List<String> OPTION_VARIABLES =
+            List.of(JavaCommand.OPTIONS_VARIABLE, "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
+    private NodeCollector() {}
+
+    /// The JVM options that follow `-XX:+UseSerialGC`. There are none if the user's options name a collector, because a
+    /// JVM with two does not start.
+    ///
+    /// @param cores the node's share
+    static List<String> options(int cores, Map<String, String> environment) {
+        boolean isChosen = OPTION_VARIABLES.stream()
+                .anyMatch(name ->
+                        CHOICE.matcher(environment.getOrDefault(name, "")).find());
+        return cores < G1_CORES_MIN || isChosen ? List.of() : List.of("-XX:-UseSerialGC", "-XX:+UseG1GC");
+    }
+}
