@@ -6,8 +6,9 @@ import dev.stationmaster.engine.replication.PartitionCommand;
 
 /// This node as a client of the Raft groups, its own and others'. Thread-safe; no call blocks.
 public interface GroupClient {
-    /// Proposes through this node's origin session: in the order of calls, exactly once across leader changes. The
-    /// handler is called within 4.5 s, on a thread of the room, with an outcome.
+    /// Proposes through this node's origin session: in the order of the calls for a stream, exactly once across
+    /// leader changes. The handler is called on the origins' thread within 4.5 s, or later while a large message
+    /// before it makes progress.
     void propose(GroupId group, PartitionCommand command, OutcomeHandler handler);
 
     /// Hands a request to the group's leader. Waits in order, bounded, up to 4.5 s for a leader; then it is dropped and

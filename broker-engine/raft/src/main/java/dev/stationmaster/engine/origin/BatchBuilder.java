@@ -48,7 +48,7 @@ public final class BatchBuilder {
         return handlers.size();
     }
 
-    /// When the first command came, by the monotonic clock.
+    /// When the oldest command came, by the monotonic clock.
     long firstOfferedTicks() {
         return firstOfferedTicks;
     }
@@ -71,7 +71,7 @@ public final class BatchBuilder {
     }
 
     private void add(int commandLength, byte[] payload, OutcomeHandler handler, long ticks) {
-        if (handlers.isEmpty()) {
+        if (handlers.isEmpty() || ticks - firstOfferedTicks < 0) {
             firstOfferedTicks = ticks;
         }
         commands = room(commands, commandBytes, FRAME + commandLength);

@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /// This node as a sender of commands to one group (architecture.md#origins): gathers commands into numbered
 /// batches, sends them in
-/// order to whoever leads, resends what is unanswered, and answers every command within 4.5 s.
+/// order to whoever leads, resends what is unanswered, and answers every command within 4.5 s. Large commands and
+/// those behind them first wait in the [UploadQueue], for as long as it makes progress.
 ///
 /// ```
 /// propose → [ open | full … ] → sealed: numbered, sent or to be sent → answered
@@ -89,6 +90,7 @@ public final class Origin {
     private final Queue<Oversized> oversized = new ConcurrentLinkedQueue<>();
 
     private final Object lock = new Object();
+    private final UploadQueue uploads;
     private BatchBuilder open = new BatchBuilder();
     private final ArrayDeque<BatchBuilder> full = new ArrayDeque<>();
     private @Nullable BatchBuilder emptied;
@@ -131,61 +133,65 @@ public final class Origin {
         this.waitingBytes = waitingBytes;
         this.wake = wake;
         this.latencyNanos = latencyNanos;
+        this.uploads = new UploadQueue(
+                this::add,
+                ticker,
+                waitingBytes,
+                outcome -> outcome instanceof Outcome.Unknown || outcome.equals(REFUSED));
         this.leaderLostTicks = ticker.getAsLong();
         this.notBeforeTicks = leaderLostTicks;
         this.session = newSession(0);
     }
 
-    /// Takes a command, in the order of calls. One that no log entry can hold is refused alone.
+    /// Takes a command, in the order of the calls for its stream. One that no log entry can hold is refused alone.
     ///
     /// @param lasting whether it must outlive a power cut
     public void propose(PartitionCommand command, boolean lasting, OutcomeHandler handler) {
         boolean wanted;
         synchronized (lock) {
-            wanted = add(command, lasting, handler);
+            wanted = !uploads.tryHold(command, lasting, handler) && add(command, lasting, handler, ticker.getAsLong());
         }
         if (wanted) {
             wake.run();
         }
     }
 
-    /// Takes commands as one run: nothing comes between them.
+    /// Takes the parts of a large command. No other command for its stream comes between them.
     public void proposeAll(List<PartitionCommand> commands, OutcomeHandler handlerOfLast) {
         synchronized (lock) {
-            for (int i = 0; i < commands.size(); i++) {
-                add(commands.get(i), true, i == commands.size() - 1 ? handlerOfLast : outcome -> {});
-            }
+            uploads.add(commands, handlerOfLast);
         }
         wake.run();
     }
 
     public void proposeRaw(byte[] command, OutcomeHandler handler) {
         synchronized (lock) {
-            addEncoded(command, new byte[0], true, handler);
+            addEncoded(command, new byte[0], true, handler, ticker.getAsLong());
         }
         wake.run();
     }
 
     /// @return whether the pump must look
-    private boolean add(PartitionCommand command, boolean lasting, OutcomeHandler handler) {
+    private boolean add(PartitionCommand command, boolean lasting, OutcomeHandler handler, long offeredTicks) {
         byte[] payload = CommandCodec.payload(command);
         int headerBytes = CommandCodec.headerLength(command);
         if (headerBytes < 0 || headerBytes + payload.length > CommandLimits.BYTES_MAX) {
-            return addEncoded(CommandCodec.header(command), payload, lasting, handler);
+            return addEncoded(CommandCodec.header(command), payload, lasting, handler, offeredTicks);
         }
         begin(headerBytes + payload.length);
-        open.add(command, handler, ticker.getAsLong());
+        open.add(command, handler, offeredTicks);
         return end(lasting);
     }
 
-    private boolean addEncoded(byte[] header, byte[] payload, boolean lasting, OutcomeHandler handler) {
+    private boolean addEncoded(
+            byte[] header, byte[] payload, boolean lasting, OutcomeHandler handler, long offeredTicks) {
         int bytes = header.length + payload.length;
         if (bytes > CommandLimits.BYTES_MAX) {
             oversized.add(new Oversized(handler, CommandLimits.refusal(header, bytes)));
             return true;
         }
         begin(bytes);
-        open.addRaw(header, payload, handler, ticker.getAsLong());
+        open.addRaw(header, payload, handler, offeredTicks);
         return end(lasting);
     }
 
@@ -227,12 +233,15 @@ public final class Origin {
     ///
     /// @return when to come back at the latest, by the ticker
     long pump(long now) {
-        refuseOversized();
         int current = watchLeader(now);
         giveUpLate(now);
         if (current == 0 && now - leaderLostTicks >= LEADERLESS_NANOS) {
             refuseWaiting();
         }
+        synchronized (lock) {
+            uploads.release();
+        }
+        refuseOversized();
         seal();
         if (current != 0 && now - notBeforeTicks >= 0) {
             send(current, now);
@@ -426,6 +435,10 @@ public final class Origin {
                 each.remove();
                 Sealed oldest = sealed.peekFirst();
                 acknowledgedUpTo = oldest == null ? nextNumber - 1 : oldest.batch.number() - 1;
+                if (oldest != null && oldest.batch.number() == reply.number() + 1) {
+                    // It was queued behind this one. A resend would only add to what a slow link has to carry.
+                    oldest.sentTicks = now;
+                }
                 latencyNanos.accept(now - one.firstOfferedTicks);
                 answerApplied(one, reply.outcomes());
                 return;
@@ -469,6 +482,9 @@ public final class Origin {
 
     /// This node stops: nobody will answer any more.
     void close() {
+        synchronized (lock) {
+            uploads.releaseAll();
+        }
         refuseOversized();
         synchronized (lock) {
             full.add(open);
