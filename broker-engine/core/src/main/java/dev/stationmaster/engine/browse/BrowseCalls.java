@@ -8,6 +8,8 @@ import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.Partitions;
+import dev.stationmaster.engine.partition.Prefetcher;
+import dev.stationmaster.engine.partition.ReadPendingException;
 import dev.stationmaster.engine.partition.RepairWait;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.storage.DamagedRecordException;
@@ -25,10 +27,14 @@ public final class BrowseCalls {
 
     private final GroupScope group;
     private final Partitions streams;
+    private final Prefetcher prefetcher;
     private final Router router;
     private int underWay;
 
-    public BrowseCalls(GroupScope group, Partitions streams, Router router) {
+    private record Call(Message message, PageSource source) {}
+
+    public BrowseCalls(GroupScope group, Partitions streams, Prefetcher prefetcher, Router router) {
+        this.prefetcher = prefetcher;
         this.group = group;
         this.streams = streams;
         this.router = router;
@@ -42,73 +48,83 @@ public final class BrowseCalls {
         }
         try {
             BrowseRequest request = JSON.readValue(message.payload(), BrowseRequest.class);
+            Call call = new Call(message, new PageSource(group, prefetcher, request.direction()));
             if (request.where().isEmpty()) {
                 underWay++;
-                turn(message, new PageRead(request), true);
+                turn(call, new PageRead(request), true);
             } else {
                 SearchRead search = new SearchRead(request);
                 underWay++;
-                search(message, search, true);
+                search(call, search, true);
             }
         } catch (JacksonException | FilterSyntaxException _) {
             answer(router, message, BrowsePage.without(Result.INVALID));
         }
     }
 
-    private void turn(Message message, PageRead read, boolean waits) {
-        PartitionView stream = stream(message);
+    private void turn(Call call, PageRead read, boolean waits) {
+        PartitionView stream = stream(call.message());
         try {
             if (stream == null) {
-                end(message, BrowsePage.without(Result.UNKNOWN_STREAM));
-            } else if (read.turn(stream, waits)) {
-                end(message, read.page());
+                end(call, BrowsePage.without(Result.UNKNOWN_STREAM));
+            } else if (read.turn(call.source().readerOf(stream), waits)) {
+                end(call, read.page());
             } else {
-                group.execute(() -> turn(message, read, waits));
+                group.execute(() -> turn(call, read, waits));
             }
+        } catch (ReadPendingException _) {
+            awaitRead(call, () -> turn(call, read, waits));
         } catch (DamagedRecordException damage) {
-            onDamage(message, damage, waits, again -> turn(message, read, again));
+            onDamage(call, damage, waits, again -> turn(call, read, again));
         } catch (RuntimeException e) {
             // Who asks is told, whatever went wrong; the loop reports it.
-            end(message, BrowsePage.without(Result.FAILED));
+            end(call, BrowsePage.without(Result.FAILED));
             throw e;
         }
     }
 
     /// Reads a piece here and looks through it elsewhere, so that the group has its loop meanwhile.
-    private void search(Message message, SearchRead search, boolean waits) {
-        PartitionView stream = stream(message);
+    private void search(Call call, SearchRead search, boolean waits) {
+        PartitionView stream = stream(call.message());
         if (stream == null) {
-            end(message, BrowsePage.without(Result.UNKNOWN_STREAM));
+            end(call, BrowsePage.without(Result.UNKNOWN_STREAM));
             return;
         }
         try {
-            search.turn(stream, waits);
+            search.turn(call.source().readerOf(stream), waits);
+        } catch (ReadPendingException _) {
+            awaitRead(call, () -> search(call, search, waits));
+            return;
         } catch (DamagedRecordException damage) {
-            onDamage(message, damage, waits, again -> search(message, search, again));
+            onDamage(call, damage, waits, again -> search(call, search, again));
             return;
         } catch (RuntimeException e) {
-            end(message, BrowsePage.without(Result.FAILED));
+            end(call, BrowsePage.without(Result.FAILED));
             throw e;
         }
         Thread.ofVirtual().name("search").start(() -> {
             try {
                 boolean isComplete = search.sift();
-                group.execute(isComplete ? () -> end(message, search.page()) : () -> search(message, search, waits));
+                group.execute(isComplete ? () -> end(call, search.page()) : () -> search(call, search, waits));
             } catch (RuntimeException e) {
                 group.execute(() -> {
-                    end(message, BrowsePage.without(Result.FAILED));
+                    end(call, BrowsePage.without(Result.FAILED));
                     throw e;
                 });
             }
         });
     }
 
+    private void awaitRead(Call call, Runnable next) {
+        call.source().await(next, () -> end(call, BrowsePage.without(Result.FAILED)));
+    }
+
     /// A page waits once for a repair that does not come; after that it lists such records as damaged.
-    private void onDamage(Message message, DamagedRecordException damage, boolean waits, Consumer<Boolean> resume) {
+    private void onDamage(Call call, DamagedRecordException damage, boolean waits, Consumer<Boolean> resume) {
         if (waits) {
             RepairWait.then(group, damage, () -> resume.accept(true), () -> resume.accept(false));
         } else {
-            end(message, BrowsePage.without(Result.FAILED));
+            end(call, BrowsePage.without(Result.FAILED));
         }
     }
 
@@ -117,9 +133,10 @@ public final class BrowseCalls {
     }
 
     /// A page may be megabytes: it is written off the loop.
-    private void end(Message message, BrowsePage page) {
+    private void end(Call call, BrowsePage page) {
+        call.source().close();
         underWay--;
-        Thread.ofVirtual().name("browse").start(() -> answer(router, message, page));
+        Thread.ofVirtual().name("browse").start(() -> answer(router, call.message(), page));
     }
 
     /// Sends a page to who asked for it. Thread-safe.

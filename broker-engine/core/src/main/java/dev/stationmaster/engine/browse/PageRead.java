@@ -7,6 +7,7 @@ import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderText;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.partition.MessageHead;
+import dev.stationmaster.engine.partition.MessageReader;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import java.util.ArrayList;
@@ -42,7 +43,9 @@ final class PageRead {
     /// Reads on; returns whether the page is complete.
     ///
     /// @param waitsForRepair whether a record that awaits repair throws, so that the turn can be repeated
-    boolean turn(PartitionView stream, boolean waitsForRepair) {
+    /// @throws dev.stationmaster.engine.partition.ReadPendingException after which the turn can be repeated
+    boolean turn(MessageReader reader, boolean waitsForRepair) {
+        PartitionView stream = reader.stream();
         if (!begun) {
             next = first(request, stream);
             last = stream.lastSequence();
@@ -70,7 +73,7 @@ final class PageRead {
             if (schedules.continuesRun(stream, sequence)) {
                 skipped++;
                 looked++;
-            } else if (take(stream, sequence, waitsForRepair)) {
+            } else if (take(reader, sequence, waitsForRepair)) {
                 loaded++;
             } else {
                 return true;
@@ -105,10 +108,10 @@ final class PageRead {
     }
 
     /// Adds the message, unless the page has no room left for it.
-    private boolean take(PartitionView stream, long sequence, boolean waitsForRepair) {
+    private boolean take(MessageReader reader, long sequence, boolean waitsForRepair) {
         MessageHead head;
         try {
-            head = stream.loadHead(sequence, request.payloadBytesMax());
+            head = reader.loadHead(sequence, request.payloadBytesMax());
         } catch (DamagedRecordException damage) {
             if (waitsForRepair && damage.isAwaitingRepair()) {
                 throw damage;
@@ -119,7 +122,7 @@ final class PageRead {
         if (head == null) {
             return true;
         }
-        if (schedules.isSchedule(stream, head)) {
+        if (schedules.isSchedule(reader.stream(), head)) {
             count(head);
             return true;
         }

@@ -9,7 +9,9 @@ import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.MessageTopics;
 import dev.stationmaster.engine.partition.MessageHead;
+import dev.stationmaster.engine.partition.MessageReader;
 import dev.stationmaster.engine.partition.PartitionView;
+import dev.stationmaster.engine.partition.ReadPendingException;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -89,7 +91,8 @@ final class SearchRead {
     }
 
     /// Reads on, as [PageRead#turn] does.
-    void turn(PartitionView stream, boolean waitsForRepair) {
+    void turn(MessageReader reader, boolean waitsForRepair) {
+        PartitionView stream = reader.stream();
         if (!begun) {
             next = PageRead.first(request, stream);
             last = stream.lastSequence();
@@ -112,13 +115,19 @@ final class SearchRead {
                 continue;
             }
             try {
-                MessageHead head = stream.loadHead(sequence, payloadBytesMax);
+                MessageHead head = reader.loadHead(sequence, payloadBytesMax);
                 if (head != null) {
                     read += head.message().payload().length;
                     if (!schedules.isSchedule(stream, head)) {
                         piece.add(head);
                     }
                 }
+            } catch (ReadPendingException pending) {
+                next = sequence;
+                if (piece.isEmpty()) {
+                    throw pending;
+                }
+                return;
             } catch (DamagedRecordException damage) {
                 if (waitsForRepair && damage.isAwaitingRepair()) {
                     next = sequence;

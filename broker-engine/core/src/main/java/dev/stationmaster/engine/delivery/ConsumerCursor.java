@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.partition.MessageReader;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.PartitionView.Stats;
 import dev.stationmaster.engine.partition.StoredMessage;
@@ -159,9 +160,9 @@ final class ConsumerCursor {
     }
 
     @Nullable
-    StoredMessage next() {
+    StoredMessage next(MessageReader messages) {
         long sequence = nextSequence();
-        StoredMessage message = sequence == 0 ? null : partition.load(sequence);
+        StoredMessage message = sequence == 0 ? null : messages.load(sequence);
         if (message == null) {
             undelivered = 0;
         }

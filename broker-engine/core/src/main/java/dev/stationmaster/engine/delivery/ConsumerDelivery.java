@@ -16,8 +16,10 @@ import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.message.OrderKey;
 import dev.stationmaster.engine.metrics.NodeMeter;
 import dev.stationmaster.engine.partition.MessageHead;
+import dev.stationmaster.engine.partition.MessageReader;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
+import dev.stationmaster.engine.partition.ReadPendingException;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.OutcomeHandler;
@@ -56,6 +58,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     final PartitionView partition;
     public final GroupScope context;
     final Router router;
+    final MessageReader messages;
     final ConsumerCursor cursor;
     final DeliveryState state;
     final ProgressRecorder recorder;
@@ -90,6 +93,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         this.partition = stream.partition();
         this.context = stream.context();
         this.router = stream.router();
+        this.messages = stream.newReader(() -> config().selection(), this::onRead);
         this.config = opening.config();
         this.state = opening.state();
         this.recorder = opening.recorder();
@@ -238,6 +242,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         while (!isPaused()) {
             try {
                 return nextWhole();
+            } catch (ReadPendingException _) {
+                return null;
             } catch (DamagedRecordException damage) {
                 if (!trySkip(damage)) {
                     return null;
@@ -247,11 +253,13 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return null;
     }
 
-    /// Runs work that reads messages and can be repeated. It stops at a damaged message, as [#candidate] does.
+    /// Runs work that reads messages and can be repeated. It stops at a damaged or cold message, as [#candidate] does.
     final void skippingLost(Runnable work) {
         while (true) {
             try {
                 work.run();
+                return;
+            } catch (ReadPendingException _) {
                 return;
             } catch (DamagedRecordException damage) {
                 if (!trySkip(damage)) {
@@ -264,11 +272,16 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     /// Null if the message is gone or damaged.
     final @Nullable MessageHead readHeadOrNull(long sequence) {
         try {
-            return partition.loadHead(sequence, 0);
+            return messages.loadHeadNow(sequence, 0);
         } catch (DamagedRecordException _) {
             // Its delivery reports the damage.
             return null;
         }
+    }
+
+    private void onRead() {
+        order.onRead();
+        deliver();
     }
 
     private boolean trySkip(DamagedRecordException damage) {
@@ -692,6 +705,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             }
             recorder.close(reason == CloseReason.DELETED ? NOT_FOUND : STOPPED);
             postponed.close();
+            messages.close();
             order.close();
             onClosed(reason);
         }

@@ -1,13 +1,19 @@
 package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.group.GroupScope;
+import dev.stationmaster.engine.partition.MessageReader;
 import dev.stationmaster.engine.router.Router;
+import java.util.List;
+import java.util.function.Supplier;
 
 /// What a stream's deliveries ask of whoever leads their group here. Confined to the group loop.
 public interface DeliveryHost {
     GroupScope context();
 
     Router router();
+
+    /// A reader of the stream. `resume` is guarded, and does not run once the deliveries are closed.
+    MessageReader newReader(Supplier<List<String>> filters, Runnable resume);
 
     /// Number of this node.
     int node();

@@ -10,6 +10,7 @@ interface DeliveryOrder {
     /// The message to deliver, or null. It remains a candidate until it is delivered.
     ///
     /// @throws dev.stationmaster.engine.storage.DamagedRecordException as reading a message does
+    /// @throws dev.stationmaster.engine.partition.ReadPendingException likewise
     @Nullable
     StoredMessage next();
 
@@ -23,6 +24,9 @@ interface DeliveryOrder {
     default boolean isSearching() {
         return false;
     }
+
+    /// A background read of the consumer has ended.
+    default void onRead() {}
 
     /// Whether the delivery may be sent only once its progress record is applied.
     default boolean needsRecordFirst(long sequence) {

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.message.OrderKey;
 import dev.stationmaster.engine.partition.MessageHead;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
+import dev.stationmaster.engine.partition.ReadPendingException;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.DamagedRecordException;
@@ -56,6 +57,7 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
     private long scanFrom = 1;
     private long removalsPruned;
     private boolean isSearching;
+    private boolean isInheritedScanPending;
     private boolean isDeliveryQueued;
     private boolean isPruneScheduled;
     private boolean isClosed;
@@ -81,6 +83,7 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
 
     /// Finds the messages that are in flight, even if no member asks for one.
     private void scanInherited() {
+        isInheritedScanPending = false;
         if (!isClosed && !consumer.isRetired()) {
             consumer.skippingLost(() -> {
                 int work = SEARCH_WORK;
@@ -92,7 +95,15 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
                     work -= scanNext();
                 }
             });
+            isInheritedScanPending = !unscanned.isEmpty() && consumer.messages.isPending();
             consumer.wake();
+        }
+    }
+
+    @Override
+    public void onRead() {
+        if (isInheritedScanPending) {
+            scanInherited();
         }
     }
 
@@ -149,8 +160,8 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
             for (int work = READ_AHEAD_WORK; work > 0 && ready.size() <= wanted && canScan(); ) {
                 work -= scanNext();
             }
-        } catch (DamagedRecordException _) {
-            // The search reports it, once the earlier messages are delivered.
+        } catch (DamagedRecordException | ReadPendingException _) {
+            // The search gets there again, once the earlier messages are delivered.
         }
     }
 
@@ -200,9 +211,9 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
 
     private @Nullable StoredMessage read(long sequence) {
         if (key.source() == OrderKey.Source.FIELD) {
-            return partition.load(sequence);
+            return consumer.messages.load(sequence);
         }
-        MessageHead head = partition.loadHead(sequence, 0);
+        MessageHead head = consumer.messages.loadHead(sequence, 0);
         return head == null ? null : head.message();
     }
 

@@ -192,7 +192,7 @@ public sealed class PullDelivery extends ConsumerDelivery permits QueueDelivery 
                 more = serve(message, now);
             }
         }
-        if (!more && noWaiters > 0 && !order().isSearching()) {
+        if (!more && noWaiters > 0 && !order().isSearching() && !messages.isPending()) {
             endNoWaiters(now);
         }
         if (!watchers.isEmpty() && waiting.isEmpty() && hasCandidate()) {

@@ -6,7 +6,9 @@ import dev.stationmaster.engine.message.QueuePolicy.EvictionReason;
 import dev.stationmaster.engine.message.QueuePolicy.Overflow;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.partition.MessageHead;
+import dev.stationmaster.engine.partition.MessageReader;
 import dev.stationmaster.engine.partition.PartitionView;
+import dev.stationmaster.engine.partition.ReadPendingException;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import java.util.concurrent.TimeUnit;
@@ -16,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// Applies a [QueuePolicy] to the waiting messages, in RabbitMQ's order: a new message is rejected if the queue is
 /// full, else delivered if a consumer has room, else added. Limits and TTLs remove messages at the head only.
 ///
-/// Methods that read messages throw [dev.stationmaster.engine.storage.DamagedRecordException] before they change
-/// anything about that message. Confined to the group loop.
+/// Methods that read messages throw [dev.stationmaster.engine.storage.DamagedRecordException] and
+/// [ReadPendingException] before they change anything about that message. Confined to the group loop.
 final class QueueContents implements WaitingMessages {
     /// Messages that are admitted or removed in one turn of the loop.
     private static final int TURN = 4096;
@@ -32,6 +34,10 @@ final class QueueContents implements WaitingMessages {
     private final PartitionView partition;
     private final QueuePolicy policy;
     private final QueueArrivals arrivals;
+
+    /// Apart from the reader of deliveries, so that neither waits for the other.
+    private final MessageReader arrivalHeads;
+
     private final QueueBacklog backlog = new QueueBacklog();
     private final QueueRemovals removals;
     private final QueueEvictions evictions;
@@ -59,6 +65,7 @@ final class QueueContents implements WaitingMessages {
         this.partition = queue.partition;
         this.policy = policy;
         this.arrivals = arrivals;
+        this.arrivalHeads = queue.stream.newReader(queue.config()::selection, queue::deliver);
         this.evictions = evictions;
         this.removals = new QueueRemovals(queue.context, partition.streamId(), queue.name());
         this.inheritedThrough = partition.lastSequence();
@@ -90,14 +97,14 @@ final class QueueContents implements WaitingMessages {
         while (turnLeft > 0) {
             boolean isDirect = backlog.isEmpty() && arrivals.next() > waitedThrough;
             if (!isDirect) {
-                admitAll();
+                admitBeforeDelivery();
                 trim();
             }
             long sequence = isDirect ? arrivals.next() : backlog.head();
             if (sequence == 0 || (isOverLimit() && turnLeft <= 0)) {
                 return null;
             }
-            StoredMessage message = partition.load(sequence);
+            StoredMessage message = queue.messages.load(sequence);
             if (message == null) {
                 forget(sequence);
             } else if (isDirect ? !tryReject(message, message.payload().length) : !tryExpire(message)) {
@@ -119,7 +126,7 @@ final class QueueContents implements WaitingMessages {
     @Override
     public void passOver(long sequence, boolean isFirstOfKey) {
         if (arrivals.next() == sequence) {
-            admit(sequence);
+            admit(sequence, admissionNeedsHead() ? queue.messages.loadHeadNow(sequence, 0) : null);
         }
         queue.state.skipTo(sequence);
     }
@@ -131,7 +138,7 @@ final class QueueContents implements WaitingMessages {
 
     @Override
     public @Nullable StoredMessage loadWaiting(long sequence) {
-        StoredMessage message = partition.load(sequence);
+        StoredMessage message = queue.messages.load(sequence);
         if (message == null) {
             forget(sequence);
         }
@@ -150,19 +157,36 @@ final class QueueContents implements WaitingMessages {
         expire();
     }
 
+    /// A cold backlog delays deliveries until there are as many messages to choose from as one turn admits.
+    private void admitBeforeDelivery() {
+        try {
+            admitAll();
+        } catch (ReadPendingException pending) {
+            if (backlog.count() < TURN) {
+                throw pending;
+            }
+        }
+    }
+
     private void admitAll() {
         for (; admissionsLeft > 0; admissionsLeft--) {
             long sequence = arrivals.next();
             if (sequence == 0) {
                 return;
             }
-            admit(sequence);
+            admit(sequence, admissionNeedsHead() ? arrivalHeads.loadHead(sequence, 0) : null);
         }
     }
 
-    private void admit(long sequence) {
-        boolean needsHead = policy.hasPriorities() || policy.bytesMax() >= 0 || policy.rejectsPublishes();
-        MessageHead head = needsHead ? partition.loadHead(sequence, 0) : null;
+    private boolean admissionNeedsHead() {
+        return policy.hasPriorities() || policy.bytesMax() >= 0 || policy.rejectsPublishes();
+    }
+
+    boolean isReadingArrivals() {
+        return arrivalHeads.isPending();
+    }
+
+    private void admit(long sequence, @Nullable MessageHead head) {
         if (head != null && tryReject(head.message(), head.payloadBytes())) {
             return;
         }
@@ -228,7 +252,7 @@ final class QueueContents implements WaitingMessages {
                     && (headExpiryNanos == Long.MAX_VALUE || queue.context.leaderTimeNanos() < headExpiryNanos)) {
                 return;
             }
-            MessageHead head = partition.loadHead(sequence, 0);
+            MessageHead head = queue.messages.loadHead(sequence, 0);
             if (head == null) {
                 forget(sequence);
             } else if (!tryExpire(head.message())) {
@@ -383,5 +407,6 @@ final class QueueContents implements WaitingMessages {
 
     void close() {
         removals.close();
+        arrivalHeads.close();
     }
 }

@@ -340,7 +340,9 @@ public final class QueueDelivery extends PullDelivery {
         }
         long now = context.ticker();
         long untilExpiry =
-                isRetired() || damaged().awaitedSequence() != 0 ? Long.MAX_VALUE : contents.nanosUntilExpiry();
+                isRetired() || damaged().awaitedSequence() != 0 || messages.isPending() || contents.isReadingArrivals()
+                        ? Long.MAX_VALUE
+                        : contents.nanosUntilExpiry();
         long expiry = untilExpiry == Long.MAX_VALUE
                 ? Long.MAX_VALUE
                 : now + Math.clamp(untilExpiry, DueTimes.RESOLUTION_NANOS, EXPIRY_RECHECK_NANOS);

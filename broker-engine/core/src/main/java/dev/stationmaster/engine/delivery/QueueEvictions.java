@@ -87,7 +87,7 @@ final class QueueEvictions {
                 && inFlightBytes < IN_FLIGHT_BYTES_MAX) {
             Run run = waiting.getFirst();
             long sequence = run.sequences.first();
-            StoredMessage message = sequence == 0 ? null : queue.partition.load(sequence);
+            StoredMessage message = sequence == 0 ? null : queue.messages.load(sequence);
             if (message != null && !trySend(message, run.reason, nowTicks)) {
                 pausedUntilTicks = nowTicks + RETRY_NANOS;
                 return;

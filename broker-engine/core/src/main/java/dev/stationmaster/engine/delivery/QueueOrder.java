@@ -22,6 +22,11 @@ final class QueueOrder implements DeliveryOrder {
         return contents.next();
     }
 
+    @Override
+    public boolean isSearching() {
+        return contents.isReadingArrivals();
+    }
+
     private boolean isBlocked() {
         return queue.isStalled() && queue.state.waitingAgain() == 0;
     }

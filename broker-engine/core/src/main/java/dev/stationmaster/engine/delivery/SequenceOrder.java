@@ -18,7 +18,7 @@ final class SequenceOrder implements DeliveryOrder {
     @Override
     public @Nullable StoredMessage next() {
         for (long again = state.firstAgain(); again != 0; again = state.firstAgain()) {
-            StoredMessage message = consumer.partition.load(again);
+            StoredMessage message = consumer.messages.load(again);
             if (message != null) {
                 return message;
             }

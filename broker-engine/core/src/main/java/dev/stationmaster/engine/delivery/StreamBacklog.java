@@ -43,7 +43,7 @@ final class StreamBacklog implements WaitingMessages {
             }
         }
         passSettledAhead();
-        return cursor.next();
+        return cursor.next(consumer.messages);
     }
 
     /// Moves past the messages that were settled before they could be delivered here.
@@ -104,7 +104,7 @@ final class StreamBacklog implements WaitingMessages {
 
     @Override
     public @Nullable StoredMessage loadWaiting(long sequence) {
-        StoredMessage message = partition.load(sequence);
+        StoredMessage message = consumer.messages.load(sequence);
         if (message == null) {
             passedOver.remove(sequence);
             state.drop(sequence);

@@ -8,6 +8,7 @@ import dev.stationmaster.engine.delivery.ConsumerDelivery.Opening;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.jsapi.ReadRequest;
 import dev.stationmaster.engine.message.QueuePolicy;
+import dev.stationmaster.engine.partition.MessageReader;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.replication.Outcome;
@@ -42,7 +43,7 @@ public final class StreamDelivery {
     public StreamDelivery(DeliveryHost host, PartitionView partition) {
         this.host = host;
         this.partition = partition;
-        this.reads = new WaitingReads(host.context(), partition, host.router());
+        this.reads = new WaitingReads(host, partition);
         this.copies = new StreamCopiers(host.context(), partition, host.router(), host.node());
         this.deliveryRecorder = new DeliveryRecorder(host.context(), host.recordingBudget());
     }
@@ -79,6 +80,10 @@ public final class StreamDelivery {
     /// Whether deliveries may be made now; if not, the desk's `deliver` runs again when they may.
     boolean mayServe(ConsumerDelivery desk) {
         return host.mayServe(desk);
+    }
+
+    MessageReader newReader(Supplier<List<String>> filters, Runnable resume) {
+        return host.newReader(filters, resume);
     }
 
     /// As [DeliveryHost#guard].

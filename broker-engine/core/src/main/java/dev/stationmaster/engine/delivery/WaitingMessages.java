@@ -4,7 +4,9 @@ import dev.stationmaster.engine.partition.StoredMessage;
 import org.jspecify.annotations.Nullable;
 
 /// The messages that a consumer has yet to deliver, for [OrderByKey] to choose from. Methods that read messages throw
-/// [dev.stationmaster.engine.storage.DamagedRecordException]. Confined to the group loop.
+/// [dev.stationmaster.engine.storage.DamagedRecordException] and
+/// [dev.stationmaster.engine.partition.ReadPendingException]; [#passOver] does not throw the latter. Confined to the
+/// group loop.
 interface WaitingMessages {
     /// The lowest one at or above the sequence; 0 for none. All lower ones must have been [passed over][#passOver].
     long nextFrom(long sequence);

@@ -20,6 +20,7 @@ import dev.stationmaster.engine.partition.LeaderSide;
 import dev.stationmaster.engine.partition.Partition.ExhaustedMessage;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.Partitions;
+import dev.stationmaster.engine.partition.Prefetcher;
 import dev.stationmaster.engine.partition.ScheduleCheck;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.stream.StreamConfig.Republish;
@@ -57,6 +58,7 @@ public final class GroupLeader implements LeaderSide {
     private final TreeMap<String, StreamScope> streams = new TreeMap<>();
     private final ArrayDeque<GroupRequest> backlog = new ArrayDeque<>();
     private final StreamGuards guards;
+    private final Prefetcher prefetcher;
     private final MovingRequests movingRequests;
 
     /// IDs of the streams that are frozen for a move, as far as effects have been carried out.
@@ -96,6 +98,7 @@ public final class GroupLeader implements LeaderSide {
             ClusterFacts cluster,
             StreamLocator locator) {
         this.context = context;
+        this.prefetcher = new Prefetcher(context);
         this.movingRequests = new MovingRequests(context, partitions, locator, this::onRequest);
         this.partitions = partitions;
         this.node = node;
@@ -118,6 +121,10 @@ public final class GroupLeader implements LeaderSide {
 
     Partitions partitions() {
         return partitions;
+    }
+
+    Prefetcher prefetcher() {
+        return prefetcher;
     }
 
     Router router() {

@@ -77,7 +77,7 @@ final class LeaderApi {
         this.streams = new StreamCalls(answers, infos);
         this.directGets = new DirectGets(answers);
         this.consumers = new ConsumerCalls(answers, infos, leader.limits());
-        this.pages = new BrowseCalls(leader.context(), leader.partitions(), leader.router());
+        this.pages = new BrowseCalls(leader.context(), leader.partitions(), leader.prefetcher(), leader.router());
         this.admin = new ConsumerAdmin(leader);
     }
 

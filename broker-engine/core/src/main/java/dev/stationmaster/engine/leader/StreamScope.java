@@ -12,12 +12,14 @@ import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.group.ReplicaHealth;
 import dev.stationmaster.engine.metrics.NodeMetrics;
+import dev.stationmaster.engine.partition.MessageReader;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.router.Router;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The group as one stream's deliveries see it: whatever they ask to have done later comes back through the stream's
@@ -71,6 +73,16 @@ final class StreamScope implements GroupScope, DeliveryHost {
     @Override
     public NodeMetrics metrics() {
         return group.metrics();
+    }
+
+    @Override
+    public MessageReader newReader(Supplier<List<String>> filters, Runnable resume) {
+        return leader.prefetcher().ascending(partition, filters, () -> later(resume));
+    }
+
+    @Override
+    public void runInBackground(String name, Runnable task) {
+        group.runInBackground(name, task);
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.storage.FlushTarget;
+import dev.stationmaster.engine.storage.RecordHead;
 import dev.stationmaster.engine.storage.SegmentCompaction;
 import dev.stationmaster.engine.storage.SegmentLog;
 import dev.stationmaster.engine.storage.StorageException;
@@ -508,6 +509,21 @@ public final class Partition implements PartitionView {
     @Override
     public @Nullable MessageHead loadHead(long sequence, int payloadBytesMax) {
         return reads.loadHead(sequence, payloadBytesMax);
+    }
+
+    @Override
+    public boolean isCold(long sequence) {
+        return files.segments().isCold(sequence) && stream.has(sequence);
+    }
+
+    @Override
+    public Supplier<List<RecordHead>> planRead(ReadRange range) {
+        return reads.planRead(range);
+    }
+
+    @Override
+    public long correctedTime(long sequence, long storedNanos) {
+        return stream.correctedTime(sequence, storedNanos);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.stationmaster.engine.consumer.ConsumerStart;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.DamagedRecordException;
+import dev.stationmaster.engine.storage.RecordHead;
 import dev.stationmaster.engine.stream.MessageTimers;
 import dev.stationmaster.engine.stream.RemovalTrail;
 import dev.stationmaster.engine.stream.StreamConfig;
@@ -17,6 +18,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Read side of one stream with its consumers. Confined to the group loop.
@@ -63,6 +65,21 @@ public interface PartitionView {
     /// read, nor looked at for damage.
     @Nullable
     MessageHead loadHead(long sequence, int payloadBytesMax);
+
+    /// Whether the message is there, and loading it may have to wait for the disk. Reads nothing.
+    default boolean isCold(long sequence) {
+        return false;
+    }
+
+    /// Prepares a read of the messages from this one on, for a [MessageReader] to run on another thread.
+    default Supplier<List<RecordHead>> planRead(ReadRange range) {
+        return List::of;
+    }
+
+    /// The time of a message whose record has this one.
+    default long correctedTime(long sequence, long storedNanos) {
+        return storedNanos;
+    }
 
     /// The message's subject, or null as in [#load]; reads only the index.
     default @Nullable String subjectOf(long sequence) {
@@ -163,6 +180,16 @@ public interface PartitionView {
 
     @Nullable
     ConsumerView consumer(String name);
+
+    /// @param filters select the messages after the first one; only for an ascending range
+    /// @param bytesMax the range ends with the message that reaches this size
+    record ReadRange(
+            long first,
+            boolean isAscending,
+            List<String> filters,
+            int messagesMax,
+            int bytesMax,
+            int payloadBytesMax) {}
 
     /// @param firstSequence first message, or last + 1 when empty
     /// @param firstTimeNanos 0 when empty

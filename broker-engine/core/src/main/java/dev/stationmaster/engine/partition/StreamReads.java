@@ -1,17 +1,23 @@
 package dev.stationmaster.engine.partition;
 
+import dev.stationmaster.engine.partition.PartitionView.ReadRange;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.RecordHead;
 import dev.stationmaster.engine.storage.SegmentLog;
 import dev.stationmaster.engine.storage.SegmentRecord;
+import dev.stationmaster.engine.storage.StorageException;
 import dev.stationmaster.engine.stream.StreamState;
 import dev.stationmaster.engine.stream.SubjectFilter;
 import dev.stationmaster.engine.stream.SubjectPage;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// What can be asked of one stream's messages. A filter that passes every subject of the stream, or none, is answered
@@ -21,6 +27,9 @@ final class StreamReads {
 
     /// So many subjects are tested for any request, however few messages it is about.
     private static final int FEW_SUBJECTS = 64;
+
+    /// How far the index is searched for the messages of one background read.
+    private static final int PLANNED_SEQUENCES_MAX = 32 * 1024;
 
     private enum Coverage {
         ALL,
@@ -79,6 +88,39 @@ final class StreamReads {
         RecordHead head = files.log().readHead(sequence, payloadBytesMax);
         return new MessageHead(
                 message(sequence, head == null ? null : head.record()), head == null ? 0 : head.payloadBytes());
+    }
+
+    Supplier<List<RecordHead>> planRead(ReadRange range) {
+        try {
+            long[] sequences = stream.has(range.first()) ? sequencesOf(range) : new long[0];
+            return files.segments().planRead(sequences, range.payloadBytesMax(), range.bytesMax());
+        } catch (StorageException _) {
+            // The reader meets it again when it searches the index itself.
+            return List::of;
+        }
+    }
+
+    private long[] sequencesOf(ReadRange range) {
+        Selection selection = selection(range.filters());
+        if (coverage(selection, 1) != Coverage.SOME) {
+            LongUnaryOperator step =
+                    range.isAscending() ? at -> stream.nextMessage(at + 1) : at -> stream.previousMessage(at - 1);
+            return LongStream.iterate(range.first(), at -> at != 0, step)
+                    .limit(range.messagesMax())
+                    .toArray();
+        }
+        long[] found = new long[range.messagesMax()];
+        found[0] = range.first();
+        int[] count = {1};
+        visit(
+                range.first() + 1,
+                Math.min(stream.lastSequence(), range.first() + PLANNED_SEQUENCES_MAX),
+                selection,
+                sequence -> {
+                    found[count[0]++] = sequence;
+                    return count[0] < found.length;
+                });
+        return Arrays.copyOf(found, count[0]);
     }
 
     private StoredMessage message(long sequence, @Nullable SegmentRecord record) {

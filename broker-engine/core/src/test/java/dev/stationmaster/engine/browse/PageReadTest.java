@@ -8,6 +8,7 @@ import dev.stationmaster.engine.contract.BrowsePage.Message;
 import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.BrowseRequest.Direction;
 import dev.stationmaster.engine.contract.BrowseRequest.Start;
+import dev.stationmaster.engine.delivery.FakeGroup;
 import dev.stationmaster.engine.partition.Partition;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.testing.TestRun;
@@ -59,7 +60,7 @@ class PageReadTest {
     private BrowsePage read(BrowseRequest request) {
         PageRead read = new PageRead(request);
         turns = 1;
-        while (!read.turn(stream, true)) {
+        while (!read.turn(FakeGroup.readerOf(stream), true)) {
             turns++;
         }
         return read.page();

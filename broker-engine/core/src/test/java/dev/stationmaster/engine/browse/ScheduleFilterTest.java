@@ -6,6 +6,7 @@ import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.BrowseRequest.Direction;
 import dev.stationmaster.engine.contract.BrowseRequest.Start;
+import dev.stationmaster.engine.delivery.FakeGroup;
 import dev.stationmaster.engine.partition.Partition;
 import dev.stationmaster.engine.stream.StreamConfig;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ class ScheduleFilterTest {
 
         SearchRead search = new SearchRead(new BrowseRequest(direction, Start.END, 0, 10, 1000, 0, "sequence > 0"));
         do {
-            search.turn(stream, true);
+            search.turn(FakeGroup.readerOf(stream), true);
             search.sift();
         } while (search.page().more());
         assertThat(search.page().messages())
@@ -72,7 +73,7 @@ class ScheduleFilterTest {
         PageRead read = new PageRead(new BrowseRequest(direction, Start.END, 0, 10, 1000, 0));
         boolean isComplete = false;
         while (!isComplete) {
-            isComplete = read.turn(stream, true);
+            isComplete = read.turn(FakeGroup.readerOf(stream), true);
         }
         return read.page();
     }

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.BrowseRequest.Direction;
 import dev.stationmaster.engine.contract.BrowseRequest.Start;
 import dev.stationmaster.engine.contract.filter.FilterSyntaxException;
+import dev.stationmaster.engine.delivery.FakeGroup;
 import dev.stationmaster.engine.partition.Partition;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.testing.TestRun;
@@ -54,7 +55,7 @@ class SearchReadTest {
     private BrowsePage search(BrowseRequest request) {
         SearchRead search = new SearchRead(request);
         do {
-            search.turn(stream, true);
+            search.turn(FakeGroup.readerOf(stream), true);
         } while (!search.sift());
         return search.page();
     }

@@ -52,7 +52,7 @@ class ConsumerCursorTest {
         }
 
         long deliverOne() {
-            StoredMessage message = cursor.next();
+            StoredMessage message = cursor.next(FakeGroup.readerOf(partition));
             if (message == null) {
                 return 0;
             }

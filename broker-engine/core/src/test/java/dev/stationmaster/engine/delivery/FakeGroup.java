@@ -10,9 +10,11 @@ import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.group.ReplicaHealth;
 import dev.stationmaster.engine.partition.Effect;
 import dev.stationmaster.engine.partition.LeaderSide;
+import dev.stationmaster.engine.partition.MessageReader;
 import dev.stationmaster.engine.partition.Partition;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.Partitions;
+import dev.stationmaster.engine.partition.Prefetcher;
 import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.Outcome;
@@ -81,6 +83,11 @@ public final class FakeGroup implements GroupScope, Partitions {
     private long nextId = 1;
     private long nextOutbox = 1;
     private LeaderSide side;
+
+    /// For a stream that has no cold messages.
+    public static MessageReader readerOf(PartitionView stream) {
+        return new Prefetcher(new FakeGroup()).ascending(stream, List::of, () -> {});
+    }
 
     public void lead(LeaderSide leader) {
         side = leader;

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.group;
 
+import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.partition.DataMachine;
 import dev.stationmaster.engine.partition.Effect;
 import dev.stationmaster.engine.partition.LeaderSide;
@@ -14,6 +15,7 @@ import dev.stationmaster.engine.simulation.disk.SimulatedDisk;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +42,12 @@ final class ClockedGroup {
     ClusterClock clock;
     final List<ReplicatedLog.Proposal> entries = new ArrayList<>();
 
-    private final SimulatedDisk disk = new SimulatedDisk();
+    final SimulatedDisk disk = new SimulatedDisk();
+    Duration scrubInterval = NodeConfig.Timeouts.DEFAULT.scrubInterval();
+
+    /// The tasks that the loop has handed to other threads. The test runs them.
+    final ArrayDeque<Runnable> background = new ArrayDeque<>();
+
     private final Checkpointer checkpointer = new Checkpointer();
     private long ticks;
     private GroupLoop loop;
@@ -48,16 +55,19 @@ final class ClockedGroup {
 
     /// Starts from the last checkpoint, and replays the log.
     void start() {
-        GroupRuntime runtime = new GroupRuntime(() -> ticks, () -> now.plus(ownError), _ -> {}, (_, _) -> {});
+        GroupRuntime runtime =
+                new GroupRuntime(() -> ticks, () -> now.plus(ownError), _ -> {}, (_, task) -> background.add(task));
         clock = new ClusterClock(
                 PeerClocks.rpc(node -> connected ? Optional.of(now.plus(peerErrors.get(node))) : Optional.empty()),
                 () -> List.copyOf(peerErrors.keySet()),
                 runtime.ticker(),
                 runtime.wallClock());
-        GroupMachine.Factory machine = DataMachine.factory((scope, partitions) -> {
-            streams = partitions;
-            return leaderSide.apply(scope, partitions);
-        });
+        GroupMachine.Factory machine = DataMachine.factory(
+                (scope, partitions) -> {
+                    streams = partitions;
+                    return leaderSide.apply(scope, partitions);
+                },
+                scrubInterval);
         loop = new GroupLoop(GROUP, 1, true, disk.mount(() -> {}), machine, checkpointer, new Host(), runtime);
         loop.restore();
         for (int index = 0; index < entries.size(); index++) {
@@ -105,7 +115,12 @@ final class ClockedGroup {
         return loop;
     }
 
-    private void drain() {
+    void request(GroupRequest request) {
+        loop.offerRequest(request);
+        drain();
+    }
+
+    void drain() {
         do {
             loop.step();
             try {

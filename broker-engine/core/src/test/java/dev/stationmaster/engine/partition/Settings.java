@@ -17,7 +17,7 @@ public final class Settings {
     Retention retention = Retention.LIMITS;
     int maxConsumers = -1;
     public long maxMessages = -1;
-    long maxBytes = -1;
+    public long maxBytes = -1;
     public long maxAge;
     public long maxPerSubject = -1;
     int maxMessageSize = -1;

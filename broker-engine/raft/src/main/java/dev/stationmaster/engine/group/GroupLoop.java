@@ -246,6 +246,11 @@ final class GroupLoop implements LogReplica, GroupScope {
     }
 
     @Override
+    public void runInBackground(String name, Runnable task) {
+        runtime.background().accept(name + " " + group, task);
+    }
+
+    @Override
     public GroupScope.Timer schedule(long delayNanos, Runnable task) {
         assert events.inLoop();
         return events.schedule(delayNanos, task);

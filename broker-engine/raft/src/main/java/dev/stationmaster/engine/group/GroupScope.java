@@ -92,6 +92,11 @@ public interface GroupScope {
     /// Runs a task on the loop, from any thread. False when the loop has stopped.
     boolean execute(Runnable task);
 
+    /// Runs a task that may block on another thread. It must touch nothing of the loop, and returns by [#execute].
+    default void runInBackground(String name, Runnable task) {
+        task.run();
+    }
+
     /// Runs a task on the loop after a delay.
     Timer schedule(long delayNanos, Runnable task);
 

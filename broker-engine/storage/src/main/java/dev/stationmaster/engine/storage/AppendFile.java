@@ -29,6 +29,9 @@ final class AppendFile {
     /// The system copies at most this much at once through memory of its own.
     private static final int TRANSFER_MAX = 1024 * 1024;
 
+    /// Of the bytes that were written since the last checkpoint, so many are expected in the page cache.
+    private static final int RECENT_MAX = 4 * 1024 * 1024;
+
     private static final ByteBuffer NONE = ByteBuffer.allocate(0);
 
     private final Path path;
@@ -38,6 +41,7 @@ final class AppendFile {
     private long length;
     private long durable;
     private @Nullable FileChannel channel;
+    private boolean isReadOnly;
 
     /// @param length bytes that the file has; 0 for a file that is to be made
     AppendFile(Path path, long length) {
@@ -46,6 +50,13 @@ final class AppendFile {
         this.written = length;
         this.bufferStart = length;
         this.durable = length;
+    }
+
+    /// The bytes that are written so far, with a channel of their own for another thread. It never creates the file.
+    AppendFile readOnlyCopy() {
+        AppendFile copy = new AppendFile(path, written);
+        copy.isReadOnly = true;
+        return copy;
     }
 
     Path path() {
@@ -154,6 +165,11 @@ final class AppendFile {
         return offset >= bufferStart;
     }
 
+    /// Whether these bytes can be read without waiting for the disk, as far as we can know.
+    boolean isRecent(long offset) {
+        return isBuffered(offset) || (offset >= durable && length - offset <= RECENT_MAX);
+    }
+
     /// Gives back memory and the channel until the file is used again.
     void release() {
         flushWrites();
@@ -176,7 +192,10 @@ final class AppendFile {
 
     private FileChannel open() throws IOException {
         FileChannel open = channel;
-        if (open == null) {
+        if (open == null && isReadOnly) {
+            open = FileChannel.open(path, StandardOpenOption.READ);
+            channel = open;
+        } else if (open == null) {
             if (written == 0) {
                 ObsoleteFiles.reclaim(path);
             }

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.storage;
 
 import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Index of a segment that still grows: 4 bytes a message, 8 once it has a second subject.
@@ -40,6 +41,13 @@ final class MemoryIndex implements SegmentIndex {
     @Override
     public int entry(int slot) {
         return entries[slot];
+    }
+
+    /// An entry never changes once it is added, so the array can be shared.
+    @Override
+    public IntUnaryOperator entriesFor(AppendFile copy) {
+        int[] added = entries;
+        return slot -> added[slot];
     }
 
     @Override

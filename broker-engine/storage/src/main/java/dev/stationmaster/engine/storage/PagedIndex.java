@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.storage;
 
 import java.nio.ByteBuffer;
+import java.util.function.IntUnaryOperator;
 
 /// Index of a sealed segment, read from its summary a page at a time; one page of each kind is kept.
 final class PagedIndex implements SegmentIndex {
@@ -39,6 +40,11 @@ final class PagedIndex implements SegmentIndex {
             subjectPage = page;
         }
         return subjects[slot - page * SegmentSummary.PAGE_ENTRIES];
+    }
+
+    @Override
+    public IntUnaryOperator entriesFor(AppendFile copy) {
+        return new PagedIndex(copy, footer)::entry;
     }
 
     /// Gives back the pages.

@@ -7,6 +7,13 @@ import java.util.Arrays;
 /// @param payloadBytes size of the whole payload
 public record RecordHead(SegmentRecord record, int payloadBytes) {
 
+    private static final int OBJECTS_BYTES = 160;
+
+    /// An estimate.
+    public int heapBytes() {
+        return OBJECTS_BYTES + record.subject().length() + record.headers().length + record.payload().length;
+    }
+
     static RecordHead of(SegmentRecord whole, int payloadBytesMax) {
         int size = whole.payload().length;
         return new RecordHead(

@@ -8,6 +8,7 @@ import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -182,6 +183,16 @@ final class Segment {
         return SegmentIndex.offset(entry(slot));
     }
 
+    /// Whether reading this record may have to wait for the disk. Reads nothing.
+    boolean isCold(long sequence) {
+        return sealed || !file.isRecent(SegmentIndex.offset(index.entry(slot(sequence))));
+    }
+
+    /// See [SegmentIndex#entriesFor].
+    IntUnaryOperator entriesFor(AppendFile copy) {
+        return index.entriesFor(copy);
+    }
+
     int recordLength(int slot) {
         long end = slot == slot(lastSequence) ? recordsEnd : offset(slot + 1);
         return (int) (end - offset(slot));
@@ -220,7 +231,9 @@ final class Segment {
     /// Gives back what can be read again.
     void release() {
         file.release();
-        if (sealed) {
+        if (index instanceof PagedIndex paged) {
+            paged.release();
+        } else if (sealed) {
             SegmentSummary.Footer footer = SegmentSummary.readFooter(file);
             if (footer != null && footer.recordsEnd() == recordsEnd && footer.slots() == slot(lastSequence) + 1) {
                 index = new PagedIndex(file, footer);

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.LongBinaryOperator;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -230,7 +231,10 @@ public final class SegmentLog {
             return null;
         }
         try {
-            RecordHead head = beginnings.read(segment, sequence, payloadBytesMax);
+            int slot = segment.slot(sequence);
+            HeadReader.Place place = new HeadReader.Place(
+                    segment.file(), segment.offset(slot), segment.recordLength(slot), segment.recordsEnd());
+            RecordHead head = beginnings.read(place, sequence, payloadBytesMax);
             if (head != null) {
                 return head;
             }
@@ -239,6 +243,22 @@ public final class SegmentLog {
         }
         SegmentRecord whole = read(sequence);
         return whole == null ? null : RecordHead.of(whole, payloadBytesMax);
+    }
+
+    /// Whether reading this record may have to wait for the disk. Reads nothing.
+    public boolean isCold(long sequence) {
+        Segment segment = segmentAtOrAfter(sequence);
+        return segment != null && segment.holds(sequence) && segment.isCold(sequence);
+    }
+
+    /// Prepares a read of these records, as far as they are in the segment of the first one. Reads nothing.
+    ///
+    /// @param sequences ascending or descending
+    /// @param bytesMax the read ends with the record that reaches this size
+    /// @return see [DetachedRead#get]
+    public Supplier<List<RecordHead>> planRead(long[] sequences, int payloadBytesMax, int bytesMax) {
+        Segment segment = sequences.length == 0 ? null : segmentAtOrAfter(sequences[0]);
+        return segment == null ? List::of : new DetachedRead(segment, sequences, payloadBytesMax, bytesMax);
     }
 
     /// Group time of a message that has a record. If its head is damaged and the message is removed or lost, that of

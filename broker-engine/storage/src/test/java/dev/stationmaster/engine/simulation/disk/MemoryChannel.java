@@ -8,14 +8,17 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.Path;
 
 /// An open file of a [SimulatedDisk], or a directory that is opened for an fsync.
 final class MemoryChannel extends FileChannel {
     private final MemoryProvider provider;
+    private final Path path;
     private final Inode inode;
     private long position;
 
-    MemoryChannel(MemoryProvider provider, Inode inode, long position) {
+    MemoryChannel(MemoryProvider provider, Path path, Inode inode, long position) {
+        this.path = path;
         this.provider = provider;
         this.inode = inode;
         this.position = position;
@@ -34,6 +37,7 @@ final class MemoryChannel extends FileChannel {
 
     @Override
     public int read(ByteBuffer target, long offset) throws IOException {
+        provider.beforeRead.accept(path);
         return file().read(target, offset);
     }
 

@@ -28,6 +28,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// The file operations of one process on a [SimulatedDisk]. Once it is closed, the process is dead and all of them
 /// fail.
@@ -41,6 +42,9 @@ final class MemoryProvider extends FileSystemProvider {
     boolean refusesDeletes;
 
     boolean refusesOpening;
+
+    /// See [SimulatedDisk#observeReads].
+    Consumer<Path> beforeRead = _ -> {};
 
     /// @param beforeWrite runs before each change and each fsync, and may close the file system
     MemoryProvider(DirectoryInode root, Runnable beforeWrite) {
@@ -123,7 +127,7 @@ final class MemoryProvider extends FileSystemProvider {
         }
         Inode inode = require(path);
         FileChannel channel =
-                new MemoryChannel(this, inode, options.contains(StandardOpenOption.APPEND) ? inode.size() : 0);
+                new MemoryChannel(this, path, inode, options.contains(StandardOpenOption.APPEND) ? inode.size() : 0);
         return options.contains(StandardOpenOption.TRUNCATE_EXISTING) && inode.size() > 0
                 ? channel.truncate(0)
                 : channel;

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /// An in-memory disk behind `java.nio.file` that tracks what has been flushed: the bytes of each file and the entries
@@ -24,6 +25,11 @@ public final class SimulatedDisk {
     public Path mount(Runnable beforeWrite) {
         mounted = new MemoryProvider(root, beforeWrite);
         return mounted.getPath(URI.create("memory:/" + DIRECTORY));
+    }
+
+    /// Reports each read of the mounted process with its file.
+    public void observeReads(Consumer<Path> observer) {
+        mounted.beforeRead = observer;
     }
 
     /// The process dies: all its further operations fail. Unflushed changes stay in the page cache.
