@@ -55,7 +55,7 @@ abstract class ClientTable<T> implements ClientRows<T> {
 
     @Override
     public List<T> active(int limit) {
-        return database.call(handle ->
+        return database.read(handle ->
                 list(handle.createQuery("select * from " + table + " where is_active" + ORDER + "limit :limit")
                         .bind("limit", limit)));
     }

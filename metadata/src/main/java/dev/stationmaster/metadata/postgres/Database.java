@@ -112,6 +112,16 @@ final class Database implements AutoCloseable {
         }
     }
 
+    /// Runs one query that locks no row, without an explicit transaction: one round trip instead of three.
+    <T> T read(Function<Handle, T> query) {
+        beforeCall.run();
+        try {
+            return jdbi.withHandle(query::apply);
+        } catch (JdbiException cause) {
+            throw translated(cause);
+        }
+    }
+
     void run(Consumer<Handle> work) {
         call(handle -> {
             work.accept(handle);

@@ -123,7 +123,7 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
         String rows = pieces.isEmpty()
                 ? where(filter.which()) + after + order + " limit :limit"
                 : " where d.id = any(array(" + likely(pieces + after + order, filter.which()) + "))" + order;
-        return database.call(handle -> {
+        return database.read(handle -> {
             Query query = bind(handle.createQuery(SELECT + rows), filter.which())
                     .bind("limit", filter.limit())
                     .bind("bytes", filter.payloadBytesMax());
@@ -208,7 +208,7 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
 
     @Override
     public long newestId() {
-        return database.call(handle -> handle.createQuery("select coalesce(max(id), 0) from dead_letters")
+        return database.read(handle -> handle.createQuery("select coalesce(max(id), 0) from dead_letters")
                 .mapTo(Long.class)
                 .one());
     }
@@ -232,7 +232,7 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
 
     @Override
     public Map<String, Long> countByStation() {
-        return database.call(handle ->
+        return database.read(handle ->
                 counts(handle.createQuery("select station, sum(change) from dead_letter_counts group by station"
                         + " having sum(change) > 0 order by 1")));
     }

@@ -177,7 +177,7 @@ final class PostgresSchemaStore implements SchemaStore {
     @Override
     public long version() {
         // While another process brings the database up to date there may be none yet.
-        return database.call(handle -> handle.createQuery("select version from versions where name = 'schemas'")
+        return database.read(handle -> handle.createQuery("select version from versions where name = 'schemas'")
                 .mapTo(Long.class)
                 .findOne()
                 .orElse(0L));

@@ -52,7 +52,7 @@ final class PostgresSettingsStore implements SettingsStore {
     @Override
     public Map<String, String> all() {
         Map<String, String> settings = new LinkedHashMap<>();
-        database.run(handle -> handle.createQuery("select key, value from settings order by key collate \"C\"")
+        database.read(handle -> handle.createQuery("select key, value from settings order by key collate \"C\"")
                 .map((row, context) -> settings.put(row.getString("key"), row.getString("value")) == null)
                 .list());
         return settings;

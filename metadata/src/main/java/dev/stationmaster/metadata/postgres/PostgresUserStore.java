@@ -158,7 +158,7 @@ final class PostgresUserStore implements UserStore {
 
     @Override
     public long version() {
-        return database.call(PostgresUserStore::readVersion);
+        return database.read(PostgresUserStore::readVersion);
     }
 
     @Override
