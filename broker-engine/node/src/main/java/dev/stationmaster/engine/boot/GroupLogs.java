@@ -3,6 +3,7 @@ package dev.stationmaster.engine.boot;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.replication.GroupId;
+import dev.stationmaster.engine.replication.HeartbeatChannel;
 import dev.stationmaster.engine.replication.LogReplica;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.replication.ReplicatedLogs;
@@ -24,6 +25,7 @@ public final class GroupLogs implements ReplicatedLogs {
     private final LocalLogs local;
     private final NodeMetrics metrics;
     private volatile DiskIds diskIds = DiskIds.UNKNOWN;
+    private volatile @Nullable HeartbeatChannel heartbeats;
     private volatile @Nullable RatisLogs raft;
 
     /// Guarded by `this`.
@@ -56,6 +58,11 @@ public final class GroupLogs implements ReplicatedLogs {
     }
 
     @Override
+    public void mergeHeartbeatsOver(HeartbeatChannel channel) {
+        heartbeats = channel;
+    }
+
+    @Override
     public synchronized void setNodes(List<NodeConfig.Member> members) {
         nodes = members;
         RatisLogs running = raft;
@@ -80,6 +87,10 @@ public final class GroupLogs implements ReplicatedLogs {
         if (running == null) {
             running = new RatisLogs(config, metrics);
             running.lookUpDisksWith(diskIds);
+            HeartbeatChannel channel = heartbeats;
+            if (channel != null) {
+                running.mergeHeartbeatsOver(channel);
+            }
             running.setNodes(nodes);
             running.start();
             raft = running;

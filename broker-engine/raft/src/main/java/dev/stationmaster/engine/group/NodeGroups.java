@@ -238,6 +238,7 @@ public final class NodeGroups implements GroupHost {
         diskSpace = disk;
         onDisk(config.node(), disk.isFull());
         logs.lookUpDisksWith(DiskIdExchange.serve(config, peers, () -> members(GroupId.META)));
+        logs.mergeHeartbeatsOver(new LinkHeartbeatChannel(peers, features));
         logs.start();
         checkpointer.start();
         for (GroupId group : layout.groupsOf(config.node())) {

@@ -19,6 +19,9 @@ public interface ReplicatedLogs extends AutoCloseable {
     /// Lets the leaders on this node add members whose disk was replaced. Call before [#start].
     default void lookUpDisksWith(DiskIds lookup) {}
 
+    /// Lets idle groups share their heartbeats. Call before [#start].
+    default void mergeHeartbeatsOver(HeartbeatChannel channel) {}
+
     /// Sets the cluster's nodes, where they differ from those of the node's configuration. Before or after [#start].
     default void setNodes(List<NodeConfig.Member> nodes) {}
 

@@ -27,6 +27,8 @@ final class EntrySender extends GrpcLogAppender {
     private final LeaderLease.Follower lease;
     private final LongSupplier heartbeatMillisMax;
     private final boolean announcesCommits;
+    private final MergedHeartbeats merged;
+    private final RepeatableHeartbeat repeatable;
 
     /// Used by the sender's thread only.
     private long announcedCommit = RaftLog.INVALID_LOG_INDEX;
@@ -34,9 +36,16 @@ final class EntrySender extends GrpcLogAppender {
     /// Whether the follower has asked for an entry that it had acknowledged.
     private volatile boolean regressed;
 
-    EntrySender(RaftServer.Division server, LeaderState state, FollowerInfo follower, LongSupplier heartbeatMillisMax) {
+    EntrySender(
+            RaftServer.Division server,
+            LeaderState state,
+            FollowerInfo follower,
+            LongSupplier heartbeatMillisMax,
+            MergedHeartbeats merged) {
         super(server, new ObservedLeaderState(state), follower);
         this.heartbeatMillisMax = heartbeatMillisMax;
+        this.merged = merged;
+        repeatable = new RepeatableHeartbeat(follower::updateLastRpcResponseTime);
         machine = GroupStateMachine.of(server);
         announcesCommits = machine.isMeta();
         term = server.getInfo().getCurrentTerm();
@@ -51,6 +60,7 @@ final class EntrySender extends GrpcLogAppender {
     /// Ratis replaces a failed sender at once and only warns, but no longer counts its follower towards commits.
     @Override
     public void run() throws IOException {
+        merged.add(repeatable, getFollowerId());
         try {
             super.run();
         } catch (IOException | RuntimeException e) {
@@ -60,10 +70,13 @@ final class EntrySender extends GrpcLogAppender {
                 LockSupport.parkNanos(RESTART_DELAY.toNanos());
             }
             throw e;
+        } finally {
+            merged.remove(repeatable);
         }
     }
 
     void onReply(AppendEntriesReplyProto reply) {
+        repeatable.onReply(reply);
         if (reply.getResult() != AppendEntriesReplyProto.AppendResult.NOT_LEADER) {
             lease.onAccepted(reply.getServerReply().getCallId());
         }
@@ -105,9 +118,21 @@ final class EntrySender extends GrpcLogAppender {
         return commit > announcedCommit && commit > follower.getCommitIndex() && commit <= follower.getMatchIndex();
     }
 
-    /// Ratis drops a wake-up that arrives while the sender is busy.
+    private void offerHeartbeatIfIdle() {
+        FollowerInfo follower = getFollower();
+        long last = follower.getMatchIndex();
+        if (!regressed
+                && !hasPendingDataRequests()
+                && last == getRaftLog().getNextIndex() - 1
+                && !getLeaderState().isFollowerBootstrapping(follower)) {
+            repeatable.offer(last);
+        }
+    }
+
+    /// Called before each wait. Ratis drops a wake-up that arrives while the sender is busy.
     @Override
     public long getWaitTimeMs() {
+        offerHeartbeatIfIdle();
         return lease.needsHeartbeat() || hasCommitToAnnounce() ? 0 : super.getWaitTimeMs();
     }
 
@@ -152,7 +177,11 @@ final class EntrySender extends GrpcLogAppender {
             heartbeat = true;
         }
         lease.onSending(callId, heartbeat);
-        return buildRequest(callId, heartbeat);
+        AppendEntriesRequestProto request = buildRequest(callId, heartbeat);
+        if (request != null) {
+            repeatable.onSending(request);
+        }
+        return request;
     }
 
     /// Ratis reads the next index twice and asserts that both agree, but a reply raises it without the lock. The

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.replication.ratis;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.replication.GroupId;
+import dev.stationmaster.engine.replication.HeartbeatChannel;
 import dev.stationmaster.engine.replication.LogReplica;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.replication.ReplicatedLogs;
@@ -70,6 +71,8 @@ public final class RatisLogs implements ReplicatedLogs {
     private final IntervalFlush intervalFlush;
     private final SilentPeers silentPeers;
     private final Worker peerReplacement;
+    private final MergedHeartbeats mergedHeartbeats;
+    private final HeartbeatReplay heartbeatReplay;
     private final RaftEnvironment environment;
     private final ElectionBackoff backoff = new ElectionBackoff();
     /// Bounded by the jobs of the [ReplicaMonitor]s. Idle threads end by themselves.
@@ -85,7 +88,7 @@ public final class RatisLogs implements ReplicatedLogs {
     private volatile long heartbeatMillisMax = RepeatingGrpc.HEARTBEAT_MILLIS_MAX;
 
     /// Guarded by `this`.
-    private boolean replacesPeers;
+    private boolean hasPeerWorkers;
 
     public RatisLogs(NodeConfig config) {
         this(config, NodeMetrics.NONE);
@@ -93,11 +96,6 @@ public final class RatisLogs implements ReplicatedLogs {
 
     public RatisLogs(NodeConfig config, NodeMetrics metrics) {
         this(config, RaftEnvironment.system(SilentPeers.PATIENCE), metrics);
-    }
-
-    /// @param patience how long a follower may answer nothing
-    RatisLogs(NodeConfig config, Duration patience) {
-        this(config, RaftEnvironment.system(patience), NodeMetrics.NONE);
     }
 
     RatisLogs(NodeConfig config, RaftEnvironment environment, NodeMetrics metrics) {
@@ -116,15 +114,20 @@ public final class RatisLogs implements ReplicatedLogs {
         this.intervalFlush = new IntervalFlush(groupDirectories, config.syncInterval(), this::onFlushFailed);
         this.silentPeers = new SilentPeers(environment.silenceTimeout(), logs::values, this::connectAnew);
         this.peerReplacement = PeerReplacement.worker(logs::values, () -> diskIds);
+        this.mergedHeartbeats = new MergedHeartbeats(names::node);
+        this.heartbeatReplay = new HeartbeatReplay(names::node);
         this.properties = RaftSettings.of(config, clusterPort);
         RaftConfigKeys.Rpc.setType(properties, new RepeatingGrpc());
         Parameters parameters = new Parameters();
         RepeatingGrpc.setHeartbeatMillisMax(parameters, () -> heartbeatMillisMax);
         RepeatingGrpc.setEnvironment(parameters, environment);
+        RepeatingGrpc.setHeartbeatMerging(parameters, mergedHeartbeats, heartbeatReplay);
         PeerTls.of(config).ifPresent(tls -> RaftTls.configure(parameters, tls, names));
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, types) -> builder.handshakeTimeout(HANDSHAKE_SECONDS_MAX, TimeUnit.SECONDS)
+                        // Runs last, so it records only requests that have passed the checks.
+                        .intercept(heartbeatReplay)
                         .intercept(new NoBlindCommits())
                         .intercept(new SnapshotNotificationThrottle())
                         .intercept(leaderCommits)
@@ -160,11 +163,17 @@ public final class RatisLogs implements ReplicatedLogs {
     }
 
     @Override
+    public void mergeHeartbeatsOver(HeartbeatChannel channel) {
+        channel.register(heartbeatReplay);
+        mergedHeartbeats.setChannel(channel);
+    }
+
+    @Override
     public synchronized void setNodes(List<NodeConfig.Member> nodes) {
         names.setNodes(nodes);
         if (isRunning()) {
             announcePeers();
-            startPeerReplacement();
+            startPeerWorkers();
         }
     }
 
@@ -176,10 +185,11 @@ public final class RatisLogs implements ReplicatedLogs {
                         .toList());
     }
 
-    private synchronized void startPeerReplacement() {
-        if (!replacesPeers && names.peers().size() > 1) {
-            replacesPeers = true;
+    private synchronized void startPeerWorkers() {
+        if (!hasPeerWorkers && names.peers().size() > 1) {
+            hasPeerWorkers = true;
             peerReplacement.start();
+            mergedHeartbeats.worker().start();
         }
     }
 
@@ -201,7 +211,7 @@ public final class RatisLogs implements ReplicatedLogs {
         }
         silentPeers.start();
         monitor.start();
-        startPeerReplacement();
+        startPeerWorkers();
     }
 
     @Override
@@ -213,6 +223,7 @@ public final class RatisLogs implements ReplicatedLogs {
                 ClientId.emptyClientId(), server.getId(), calls.incrementAndGet(), raftGroup, false);
         RatisMetrics.attach(RaftGroupMemberId.valueOf(server.getId(), raftGroup.getGroupId()), group, metrics);
         leaderCommits.track(raftGroup.getGroupId());
+        heartbeatReplay.track(raftGroup.getGroupId());
         try {
             GroupStateMachine stateMachine = prepare(group, members.size(), replica);
             stateMachines.put(raftGroup.getGroupId(), stateMachine);
@@ -257,6 +268,7 @@ public final class RatisLogs implements ReplicatedLogs {
     @Override
     public void close(GroupId group) {
         RaftGroupId id = names.groupId(group);
+        heartbeatReplay.forget(id);
         RatisLog log = logs.remove(group);
         GroupStateMachine stateMachine = stateMachines.remove(id);
         try {
@@ -336,7 +348,8 @@ public final class RatisLogs implements ReplicatedLogs {
 
     @Override
     public List<Worker> workers() {
-        return List.of(intervalFlush.worker(), silentPeers.worker(), peerReplacement, monitor);
+        return List.of(
+                intervalFlush.worker(), silentPeers.worker(), peerReplacement, mergedHeartbeats.worker(), monitor);
     }
 
     @Override
@@ -344,6 +357,8 @@ public final class RatisLogs implements ReplicatedLogs {
         intervalFlush.close();
         silentPeers.close();
         peerReplacement.close();
+        mergedHeartbeats.close();
+        heartbeatReplay.close();
         monitor.close();
         List<TimedStep> prepared = logs.values().stream()
                 .map(log ->

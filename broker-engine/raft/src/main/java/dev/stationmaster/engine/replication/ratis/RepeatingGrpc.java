@@ -19,6 +19,13 @@ public final class RepeatingGrpc implements RpcType {
     private static final String HEARTBEAT_PARAMETER = "stationmaster.heartbeat.millis.max";
 
     private static final String ENVIRONMENT_PARAMETER = "stationmaster.environment";
+    private static final String MERGED_PARAMETER = "stationmaster.heartbeat.merged";
+    private static final String REPLAY_PARAMETER = "stationmaster.heartbeat.replay";
+
+    static void setHeartbeatMerging(Parameters parameters, MergedHeartbeats merged, HeartbeatReplay replay) {
+        parameters.put(MERGED_PARAMETER, merged, MergedHeartbeats.class);
+        parameters.put(REPLAY_PARAMETER, replay, HeartbeatReplay.class);
+    }
 
     static void setEnvironment(Parameters parameters, RaftEnvironment environment) {
         parameters.put(ENVIRONMENT_PARAMETER, environment, RaftEnvironment.class);
@@ -37,17 +44,20 @@ public final class RepeatingGrpc implements RpcType {
     public RpcFactory newFactory(Parameters parameters) {
         LongSupplier heartbeatMillisMax = parameters.getNonNull(HEARTBEAT_PARAMETER, LongSupplier.class);
         RaftEnvironment environment = parameters.getNonNull(ENVIRONMENT_PARAMETER, RaftEnvironment.class);
+        MergedHeartbeats merged = parameters.getNonNull(MERGED_PARAMETER, MergedHeartbeats.class);
+        HeartbeatReplay replay = parameters.getNonNull(REPLAY_PARAMETER, HeartbeatReplay.class);
         return new GrpcFactory(parameters) {
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
                 RaftServer inbound = ElectionGate.inbound(FollowerRequestOrder.decorate(server));
-                return ElectionGate.outbound(
-                        server, super.newRaftServerRpc(environment.network().apply(inbound)));
+                RaftServer receiver = environment.network().apply(inbound);
+                replay.setServer(receiver);
+                return ElectionGate.outbound(server, super.newRaftServerRpc(receiver));
             }
 
             @Override
             public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-                return new EntrySender(server, state, follower, heartbeatMillisMax);
+                return new EntrySender(server, state, follower, heartbeatMillisMax, merged);
             }
         };
     }

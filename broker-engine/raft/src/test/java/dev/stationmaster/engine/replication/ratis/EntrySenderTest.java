@@ -37,8 +37,12 @@ class EntrySenderTest {
             RaftServer.Division division =
                     RatisLogsCloseTest.field(group.log(leader), "division", RaftServer.Division.class);
             long last = division.getRaftLog().getNextIndex() - 1;
-            EntrySender sender =
-                    new EntrySender(division, leaderState(), followerThatConfirms(last - 1), INTERVAL::toMillis);
+            EntrySender sender = new EntrySender(
+                    division,
+                    leaderState(),
+                    followerThatConfirms(last - 1),
+                    INTERVAL::toMillis,
+                    new MergedHeartbeats(_ -> 0));
 
             assertThat(sender.newAppendEntriesRequest(1, false)).isNull();
             AppendEntriesRequestProto request = sender.newAppendEntriesRequest(2, false);

@@ -32,6 +32,9 @@ final class FaultyNetwork implements AutoCloseable {
     private final Set<Integer> down = ConcurrentHashMap.newKeySet();
     private volatile int faultPercent;
 
+    /// A follower replays merged heartbeats through [#decorate], so they suffer the same faults.
+    final DirectHeartbeats heartbeats = new DirectHeartbeats();
+
     FaultyNetwork(long seed) {
         this.random = new Random(seed);
     }

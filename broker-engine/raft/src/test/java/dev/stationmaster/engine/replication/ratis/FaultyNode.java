@@ -69,6 +69,7 @@ final class FaultyNode {
         this.logs = new RatisLogs(
                 config, new RaftEnvironment(Duration.ofSeconds(4), leaseClock, decorator, disabled::recover), fsync);
         disabled.configure(server.getProperties());
+        logs.mergeHeartbeatsOver(network.heartbeats.of(id));
         logs.start();
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.TestTimeouts;
+import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.Payloads;
 import dev.stationmaster.engine.replication.ReplicatedLog;
@@ -17,10 +18,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.RaftServer;
 import org.awaitility.core.ConditionTimeoutException;
 
 /// The three replicas of one group in this process, each connected to each other through a [StallingProxy].
@@ -40,6 +46,8 @@ final class ThreeLogs implements AutoCloseable {
     private final Map<Integer, Map<Integer, StallingProxy>> ways = new HashMap<>();
 
     private final GroupId group;
+    private final AtomicInteger heartbeatsReceived = new AtomicInteger();
+    private DirectHeartbeats merged;
 
     ThreeLogs() {
         this(GroupId.META);
@@ -63,6 +71,36 @@ final class ThreeLogs implements AutoCloseable {
             }
         }
         throw new AssertionError("No first election succeeded in " + START_ATTEMPTS + " groups");
+    }
+
+    /// Call before [#start].
+    void mergeHeartbeatsOver(DirectHeartbeats channels) {
+        merged = channels;
+    }
+
+    /// Those that the senders themselves have sent, in a group that merges heartbeats.
+    int heartbeatsReceived() {
+        return heartbeatsReceived.get();
+    }
+
+    private RaftEnvironment environment(Duration silenceTimeout) {
+        RaftEnvironment system = RaftEnvironment.system(silenceTimeout);
+        return merged == null
+                ? system
+                : new RaftEnvironment(silenceTimeout, system.leaseClock(), this::countHeartbeats, system.recovery());
+    }
+
+    private RaftServer countHeartbeats(RaftServer server) {
+        Set<AppendEntriesRequestProto> seen = ConcurrentHashMap.newKeySet();
+        return ElectionGate.proxy(RaftServer.class, (_, method, arguments) -> {
+            if (arguments != null
+                    && arguments[0] instanceof AppendEntriesRequestProto request
+                    && request.getEntriesCount() == 0
+                    && seen.add(request)) {
+                heartbeatsReceived.incrementAndGet();
+            }
+            return ElectionGate.forward(server, method, arguments);
+        });
     }
 
     void setHeartbeatIntervalMax(Duration interval) {
@@ -139,7 +177,11 @@ final class ThreeLogs implements AutoCloseable {
                     other -> other == node ? ports.get(node) : own.get(other).port();
             RatisLogs server = new RatisLogs(
                     config(directory, node, clusterPort).withTimeouts(TestTimeouts.NODE.withElection(electionTimeout)),
-                    silenceTimeout);
+                    environment(silenceTimeout),
+                    NodeMetrics.NONE);
+            if (merged != null) {
+                server.mergeHeartbeatsOver(merged.of(node));
+            }
             CountingReplica replica = new CountingReplica();
             servers.put(node, server);
             replicas.put(node, replica);
