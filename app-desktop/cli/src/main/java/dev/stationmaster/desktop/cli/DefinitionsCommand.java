@@ -28,6 +28,7 @@ import tools.jackson.databind.JsonNode;
         description = "Export and apply stations, streams, buckets, object stores, AMQP topology, schemas and users"
                 + " as a JSON file, without messages or secrets.")
 final class DefinitionsCommand extends CommandGroup {
+    private static final String INCOMPLETE = "SM-DEFINITIONS-INCOMPLETE";
 
     @Command(name = "export", mixinStandardHelpOptions = true, description = "Print the cluster's definitions.")
     int export(@Mixin Remote remote) {
@@ -104,6 +105,25 @@ final class DefinitionsCommand extends CommandGroup {
         return 0;
     }
 
+    /// Applies definitions without a preview, since no message can be lost.
+    ///
+    /// @return where the cluster differs from the file, such as what was left out of an export of RabbitMQ
+    static List<String> applyToEmptyCluster(ApiClient api, DefinitionsRequest request) {
+        while (true) {
+            try {
+                DefinitionsRequest.Changes result = send(api, request);
+                List<String> lines = new ArrayList<>(result.notes());
+                Objects.requireNonNullElse(result.omissions(), List.<DefinitionsRequest.Omission>of())
+                        .forEach(omission -> lines.addAll(lines(omission)));
+                return lines;
+            } catch (LinkException e) {
+                if (!e.problem().code().equals(INCOMPLETE)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     /// Repeats a request whose changes take longer than the gateway allows for one.
     ///
     /// @param preview the result if there are several requests, because the last one lists only what was left
@@ -114,7 +134,7 @@ final class DefinitionsCommand extends CommandGroup {
                 DefinitionsRequest.Changes result = request.get();
                 return isFirst ? result : preview;
             } catch (LinkException e) {
-                if (!e.problem().code().equals("SM-DEFINITIONS-INCOMPLETE")) {
+                if (!e.problem().code().equals(INCOMPLETE)) {
                     throw e;
                 }
                 Output.stderr()
