@@ -162,8 +162,8 @@ public sealed class PullDelivery extends ConsumerDelivery permits QueueDelivery 
 
     /// Whether the pulls before this one will take everything that is there.
     private boolean isSpokenFor() {
-        if (config().priority().isEnabled()) {
-            // Earlier pulls may be standing by, or rank behind this one.
+        if (config().priority().isEnabled() || messages.isPending() || order().isSearching()) {
+            // Earlier pulls may be standing by, rank behind this one, or only wait for a read.
             return false;
         }
         long wanted = 0;
@@ -191,6 +191,9 @@ public sealed class PullDelivery extends ConsumerDelivery permits QueueDelivery 
             } else {
                 more = serve(message, now);
             }
+        }
+        if (messages.isPending()) {
+            waiting.forEach(WaitingPull::onReadPending);
         }
         if (!more && noWaiters > 0 && !order().isSearching() && !messages.isPending()) {
             endNoWaiters(now);

@@ -8,11 +8,14 @@ final class WaitingPull {
     /// A pull from another node may arrive a moment before that node's interest in its inbox does.
     private static final long GRACE_NANOS = 250_000_000;
 
+    /// A pull with a shorter expiry than a cold read would find no message, however often it is repeated.
+    private static final long COLD_READ_NANOS = 500_000_000;
+
     final String inbox;
     final Reader reader;
     final PullRequest request;
     /// Ticks; [Long#MAX_VALUE] when it never expires.
-    final long expiresAt;
+    long expiresAt;
 
     final long arrivedAt;
     long lastActivity;
@@ -44,6 +47,12 @@ final class WaitingPull {
     /// Whether a lack of interest in its inbox may still be temporary.
     boolean isInGrace(long nowTicks) {
         return nowTicks - arrivedAt < GRACE_NANOS;
+    }
+
+    void onReadPending() {
+        if (delivered == 0) {
+            expiresAt = Math.max(expiresAt, arrivedAt + COLD_READ_NANOS);
+        }
     }
 
     boolean limitsBytes() {

@@ -127,6 +127,15 @@ final class WaitingReads {
             reading.remove(page);
             page.reader.close();
         } catch (ReadPendingException _) {
+            if (!page.messages.isEmpty()) {
+                // A page that kept its messages would hold heap, and could send one that is erased meanwhile.
+                reading.remove(page);
+                page.reader.close();
+                send(
+                        page.reply,
+                        new ReadPage(partition.streamId(), page.next - 1, partition.lastSequence(), page.messages));
+                return;
+            }
             reading.add(page);
             if (reading.size() > READING_MAX) {
                 reading.removeFirst().reader.close();

@@ -125,6 +125,27 @@ class ColdBacklogTest {
     }
 
     @Test
+    void aPullThatExpiresSoonerThanTheReadStillGetsItsMessage() {
+        restart();
+        createConsumer("cold", EXPLICIT);
+        send("$JS.API.CONSUMER.MSG.NEXT.cold.c", INBOX, "{\"batch\":1,\"expires\":10000000}");
+
+        group.run(Duration.ofMillis(100));
+
+        assertThat(deliveries()).containsExactly(1L);
+    }
+
+    @Test
+    void aPullWithoutWaitingIsNotRefusedBecauseAnotherWaitsForTheDisk() {
+        restart();
+        createConsumer("cold", EXPLICIT);
+        send("$JS.API.CONSUMER.MSG.NEXT.cold.c", "other", "{\"batch\":1000000,\"max_bytes\":2000}");
+        send("$JS.API.CONSUMER.MSG.NEXT.cold.c", INBOX, "{\"batch\":1,\"no_wait\":true}");
+
+        assertThat(deliveries()).hasSize(1);
+    }
+
+    @Test
     void messagesThatAreRemovedDuringAReadAreNotDelivered() {
         restart();
         start(Client.PULL);
@@ -281,8 +302,7 @@ class ColdBacklogTest {
             case QUEUE -> subscribe("", "");
             case PRIORITY_QUEUE -> subscribe(" max-priority=9", "");
             case QUEUE_ORDERED_BY_KEY -> subscribe(" max-bytes=100000000", "," + BY_KEY);
-            case LISTENER ->
-                send(LeaderSubjects.READ + "cold", INBOX, new ReadRequest(1, List.of("cold"), 8 << 20, 0).toBytes());
+            case LISTENER -> requestPage(1);
             case BROWSER -> browse(Direction.UP, "");
             case BROWSER_BACKWARDS -> browse(Direction.DOWN, "");
             case SEARCH -> browse(Direction.UP, "headers.k = 1");
@@ -307,14 +327,26 @@ class ColdBacklogTest {
                 awaitPage(this::unblock).messages().stream()
                         .map(message -> sequenceIn(message.payload()))
                         .toList();
-            case LISTENER -> {
-                unblock();
-                yield ReadPage.parse(router.take(INBOX).getFirst().message().payload()).messages().stream()
-                        .map(message -> sequenceIn(message.payload()))
-                        .toList();
-            }
+            case LISTENER -> listen();
             default -> deliveries();
         };
+    }
+
+    private List<Long> listen() {
+        List<Long> sequences = new ArrayList<>();
+        while (sequences.size() < BACKLOG) {
+            unblock();
+            ReadPage page =
+                    ReadPage.parse(router.take(INBOX).getFirst().message().payload());
+            assertThat(page.messages()).isNotEmpty();
+            page.messages().forEach(message -> sequences.add(sequenceIn(message.payload())));
+            requestPage(page.through() + 1);
+        }
+        return sequences;
+    }
+
+    private void requestPage(long from) {
+        send(LeaderSubjects.READ + "cold", INBOX, new ReadRequest(from, List.of("cold"), 8 << 20, 0).toBytes());
     }
 
     private List<Long> deliveries() {

@@ -5,7 +5,6 @@ import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +16,9 @@ import java.util.function.Predicate;
 /// The large commands of an [Origin] that are still to be sent in parts, one after another.
 ///
 /// Only a window of parts is in the origin's batches, so commands for other streams pass an upload, and each part has a
-/// timeout of its own. Commands for the same stream wait behind it, because they must keep their order. What waits here
-/// counts as offered when a part was last applied, so it times out only when the uploads stall.
+/// timeout of its own. Commands for the same stream wait behind it, because they must keep their order, and then pass
+/// through the same window. What waits here
+/// counts as offered when a command was last applied, so it times out only when the uploads stall.
 ///
 /// [#add] and [#tryHold] are called from any thread under the origin's lock. The rest is for the pump, which holds that
 /// lock while it releases commands.
@@ -39,9 +39,19 @@ final class UploadQueue {
     private record Waiting(
             PartitionCommand command, boolean lasting, OutcomeHandler handler, long offeredTicks, int bytes) {}
 
-    /// @param parts those that are not yet released; the last one has the upload's outcome
-    /// @param followers the commands for its stream that came before that stream's next upload
-    private record Upload(long streamId, ArrayDeque<Waiting> parts, List<Waiting> followers) {}
+    private static final class Upload {
+        final long streamId;
+
+        /// Those that are not yet released; the last one has the upload's outcome.
+        final ArrayDeque<Waiting> parts = new ArrayDeque<>();
+
+        /// The commands for its stream that came before the next upload.
+        final ArrayDeque<Waiting> followers = new ArrayDeque<>();
+
+        Upload(long streamId) {
+            this.streamId = streamId;
+        }
+    }
 
     private final Batches batches;
     private final LongSupplier ticker;
@@ -65,19 +75,27 @@ final class UploadQueue {
     }
 
     void add(List<PartitionCommand> parts, OutcomeHandler handler) {
-        Upload upload = new Upload(parts.getFirst().streamId(), new ArrayDeque<>(), new ArrayList<>());
-        parts.forEach(part -> upload.parts().add(waiting(part, true, handler)));
+        Upload upload = enqueue(parts.getFirst().streamId());
+        parts.forEach(part -> upload.parts.add(waiting(part, true, handler)));
+    }
+
+    private Upload enqueue(long streamId) {
+        Upload upload = new Upload(streamId);
         uploads.add(upload);
-        lastByStream.put(upload.streamId(), upload);
+        lastByStream.put(streamId, upload);
+        return upload;
     }
 
     /// Keeps the command if an upload to its stream precedes it.
     boolean tryHold(PartitionCommand command, boolean lasting, OutcomeHandler handler) {
         Upload before = uploads.isEmpty() ? null : lastByStream.get(command.streamId());
-        if (before != null) {
-            before.followers().add(waiting(command, lasting, handler));
+        if (before == null) {
+            return false;
         }
-        return before != null;
+        // A busy stream must not keep the head of the queue.
+        boolean yields = before.parts.isEmpty() && uploads.size() > 1 && before.equals(uploads.getFirst());
+        (yields ? enqueue(before.streamId) : before).followers.add(waiting(command, lasting, handler));
+        return true;
     }
 
     private Waiting waiting(PartitionCommand command, boolean lasting, OutcomeHandler handler) {
@@ -103,34 +121,30 @@ final class UploadQueue {
     private void releaseUpTo(long bytesMax) {
         while (!uploads.isEmpty()) {
             Upload upload = uploads.getFirst();
-            while (upload.parts().size() > 1) {
-                if (inFlightBytes >= bytesMax) {
+            while (!upload.parts.isEmpty() || !upload.followers.isEmpty()) {
+                ArrayDeque<Waiting> next = upload.parts.isEmpty() ? upload.followers : upload.parts;
+                if (inFlightBytes > 0 && inFlightBytes + next.getFirst().bytes() > bytesMax) {
                     return;
                 }
-                releasePart(upload);
+                boolean hasOwnOutcome = upload.parts.size() <= 1;
+                Waiting released = next.removeFirst();
+                release(released, hasOwnOutcome ? released.handler() : outcome -> failIfSessionEnded(upload, outcome));
             }
-            upload.parts().forEach(last -> pass(last, last.handler()));
-            upload.parts().clear();
-            upload.followers().forEach(follower -> pass(follower, follower.handler()));
-            upload.followers().clear();
             uploads.removeFirst();
-            lastByStream.computeIfPresent(
-                    upload.streamId(), (_, last) -> last.parts().isEmpty() ? null : last);
+            lastByStream.remove(upload.streamId, upload);
         }
     }
 
-    private void releasePart(Upload upload) {
-        Waiting part = upload.parts().removeFirst();
-        int bytes = part.bytes();
+    private void release(Waiting waiting, OutcomeHandler handler) {
+        int bytes = waiting.bytes();
         long releasedTicks = ticker.getAsLong();
         inFlightBytes += bytes;
-        pass(part, outcome -> {
+        pass(waiting, outcome -> {
             inFlightBytes -= bytes;
-            if (endsSession.test(outcome)) {
-                fail(upload, outcome);
-            } else {
-                onPartApplied(bytes, releasedTicks);
+            if (!endsSession.test(outcome)) {
+                onApplied(bytes, releasedTicks);
             }
+            handler.onOutcome(outcome);
         });
     }
 
@@ -140,18 +154,18 @@ final class UploadQueue {
         waitingBytes.addAndGet(-waiting.bytes());
     }
 
-    private void onPartApplied(int bytes, long releasedTicks) {
+    private void onApplied(int bytes, long releasedTicks) {
         progressTicks = ticker.getAsLong();
         long change = progressTicks - releasedTicks < LATENCY_TARGET_NANOS ? bytes : -bytes;
         windowBytes = Math.clamp(windowBytes + change, WINDOW_BYTES_MIN, WINDOW_BYTES_MAX);
     }
 
     /// Does nothing once the last part is released, which then gets its own outcome.
-    private void fail(Upload upload, Outcome outcome) {
-        Waiting last = upload.parts().peekLast();
-        if (last != null) {
-            upload.parts().forEach(part -> waitingBytes.addAndGet(-part.bytes()));
-            upload.parts().clear();
+    private void failIfSessionEnded(Upload upload, Outcome outcome) {
+        Waiting last = upload.parts.peekLast();
+        if (last != null && endsSession.test(outcome)) {
+            upload.parts.forEach(part -> waitingBytes.addAndGet(-part.bytes()));
+            upload.parts.clear();
             last.handler().onOutcome(outcome);
         }
     }

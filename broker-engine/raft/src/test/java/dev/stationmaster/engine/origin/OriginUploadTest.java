@@ -115,6 +115,19 @@ class OriginUploadTest {
     }
 
     @Test
+    void whatHasGatheredBehindALargeMessageDoesNotTimeOut() {
+        publish(LARGE_STREAM, 8 * MEBIBYTE);
+        for (int i = 0; i < 80; i++) {
+            publish(LARGE_STREAM, 80_000);
+            run(Duration.ofMillis(100));
+        }
+
+        run(Duration.ofSeconds(30));
+
+        assertThat(publishes).extracting(Publish::sequence).isSorted();
+    }
+
+    @Test
     void messagesOfOneStreamKeepTheirOrder() {
         for (int bytes : new int[] {100, 8 * MEBIBYTE, 100, 100, MEBIBYTE, 100}) {
             publish(LARGE_STREAM, bytes);
