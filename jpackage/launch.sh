@@ -24,6 +24,14 @@ case "${1:-} ${2:-}" in
     esac
     ;;
 esac
+# In a container with a memory limit, a node's heap is half of that. Without a limit, cgroup v1 reports 19 digits.
+if [ "${1:-} ${2:-}" = 'node run' ]; then
+  for file in /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
+    if [ -r $file ] && read -r limit <$file && [ "$limit" != max ] && [ ${#limit} -lt 16 ]; then
+      memory="$memory -Xmx$((limit / 2097152))m"
+    fi
+  done
+fi
 # Without a supervisor, this JVM is the node or the gateway.
 case "${1:-} ${2:-}" in
   'node run' | 'gateway run') memory="$memory -XX:+ExitOnOutOfMemoryError ${STATIONMASTER_JAVA_OPTIONS:-}" ;;

@@ -44,6 +44,16 @@ groups:
             Its single-replica stations are unavailable. See its log, then run
             `stationmaster node start {{ $labels.node }}`.
 
+      - alert: StationmasterCertificateExpiring
+        expr: |
+          memphis_node_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+          or memphis_gateway_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: The certificate of {{ with $labels.node }}node {{ . }}{{ else }}the gateway{{ end }} expires within 14 days
+          description: New connections fail once it has expired. Run `stationmaster status` for the date, and renew it.
+
   - name: stationmaster-replication
     rules:
       - alert: StationmasterQuorumLost
@@ -85,6 +95,14 @@ groups:
         annotations:
           summary: Raft group {{ $labels.group }} lost messages
           description: They are corrupt on every replica. The nodes' logs list their sequences. Check the disks.
+
+      - alert: StationmasterStreamsRecreated
+        expr: time() - memphis_node_streams_recreated_timestamp_seconds < 3600
+        labels:
+          severity: critical
+        annotations:
+          summary: Stations of Raft group {{ $labels.group }} restarted empty on node {{ $labels.node }}
+          description: Their only replica was lost with a disk. The node's log names them. Restore them from a backup.
 
   - name: stationmaster-messages
     rules:

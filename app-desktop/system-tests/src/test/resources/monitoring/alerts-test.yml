@@ -111,3 +111,36 @@ tests:
             value: 1
           - labels: '{alertname="StationmasterSeriesDropped"}'
             value: 1
+
+  - name: a certificate is reported 14 days before it expires
+    interval: 1m
+    input_series:
+      - series: memphis_node_certificate_expiry_timestamp_seconds{node="1"}
+        values: 1200000+0x5
+      - series: memphis_node_certificate_expiry_timestamp_seconds{node="2"}
+        values: 1300000+0x5
+      - series: memphis_gateway_certificate_expiry_timestamp_seconds
+        values: 0+0x5
+    promql_expr_test:
+      - expr: count by (alertname, node) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - labels: '{alertname="StationmasterCertificateExpiring", node="1"}'
+            value: 1
+          - labels: '{alertname="StationmasterCertificateExpiring"}'
+            value: 1
+
+  - name: streams that restarted empty are reported for an hour
+    interval: 1m
+    input_series:
+      - series: memphis_node_streams_recreated_timestamp_seconds{node="3", group="r1-3"}
+        values: 60+0x70
+    promql_expr_test:
+      - expr: count by (alertname, group) (ALERTS{alertstate="firing"})
+        eval_time: 59m
+        exp_samples:
+          - labels: '{alertname="StationmasterStreamsRecreated", group="r1-3"}'
+            value: 1
+      - expr: ALERTS
+        eval_time: 62m
+        exp_samples: []

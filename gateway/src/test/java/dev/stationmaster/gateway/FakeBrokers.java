@@ -20,6 +20,9 @@ import dev.stationmaster.engine.contract.MqttSessionRequests;
 import dev.stationmaster.engine.contract.RebalanceRequest;
 import dev.stationmaster.engine.contract.ReplicasRequest;
 import dev.stationmaster.engine.contract.RetainedRequests;
+import dev.stationmaster.engine.contract.ScaleReply;
+import dev.stationmaster.engine.contract.ScaleRequest;
+import dev.stationmaster.engine.contract.ScaleStatus;
 import dev.stationmaster.engine.contract.ScheduleList;
 import dev.stationmaster.engine.contract.ScheduleListRequest;
 import dev.stationmaster.engine.contract.SchemaTerm;
@@ -342,6 +345,8 @@ public final class FakeBrokers implements Brokers {
                     lastUpdate = body.toString();
                     yield Map.of("error", refusal, "code", StationError.REFUSED.code());
                 }
+                case ScaleRequest.SUBJECT, ScaleRequest.STATUS_SUBJECT ->
+                    new ScaleReply(new ScaleStatus(1, 1, ScaleStatus.STABLE, 0, 0, 0, "", 1, false), List.of(), "", "");
                 case MovesReply.SUBJECT, RebalanceRequest.SUBJECT, ReplicasRequest.SUBJECT -> {
                     moveRequests.add(subject + " " + body);
                     yield moves;

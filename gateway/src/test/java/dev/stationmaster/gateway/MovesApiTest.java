@@ -41,7 +41,7 @@ class MovesApiTest {
                     .isEqualTo("r3-1");
             assertThat(brokers.moveRequests.getLast()).contains("\"replicas\":3", "\"dryRun\":false");
 
-            assertThat(post(gateway, "scale", "{\"nodes\":3}").body()).contains("SM-SUPERVISOR-NONE");
+            assertThat(post(gateway, "scale", "{\"nodes\":3}").body()).contains("node 2 is not waiting to join");
         }
     }
 

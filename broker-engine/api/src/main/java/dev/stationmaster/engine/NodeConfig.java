@@ -389,25 +389,41 @@ public record NodeConfig(
 
     /// The same with its data in another folder.
     public NodeConfig in(Path folder) {
-        return copy(folder, timeouts, network, protocols);
+        return copy(folder, members, timeouts, network, protocols);
     }
 
     /// Returns a copy with other timeouts.
     public NodeConfig withTimeouts(Timeouts replacement) {
-        return copy(directory, replacement, network, protocols);
+        return copy(directory, members, replacement, network, protocols);
     }
 
     /// Returns a copy with another network.
     public NodeConfig withNetwork(Network replacement) {
-        return copy(directory, timeouts, replacement, protocols);
+        return copy(directory, members, timeouts, replacement, protocols);
     }
 
     /// Returns a copy that serves other protocols.
     public NodeConfig withProtocols(Protocols replacement) {
-        return copy(directory, timeouts, network, replacement);
+        return copy(directory, members, timeouts, network, replacement);
     }
 
-    private NodeConfig copy(Path newDirectory, Timeouts newTimeouts, Network newNetwork, Protocols newProtocols) {
+    /// Returns a copy in which this node has another disk ID.
+    public NodeConfig withDiskId(String id) {
+        List<Member> changed = members.stream()
+                .map(member -> member.node() != node
+                        ? member
+                        : new Member(
+                                node, id, member.host(), member.clientPort(), member.clusterPort(), member.linkPort()))
+                .toList();
+        return copy(directory, changed, timeouts, network, protocols);
+    }
+
+    private NodeConfig copy(
+            Path newDirectory,
+            List<Member> newMembers,
+            Timeouts newTimeouts,
+            Network newNetwork,
+            Protocols newProtocols) {
         return new NodeConfig(
                 node,
                 serverName,
@@ -416,7 +432,7 @@ public record NodeConfig(
                 newDirectory,
                 host,
                 ports,
-                members,
+                newMembers,
                 sync,
                 syncInterval,
                 maxPayload,

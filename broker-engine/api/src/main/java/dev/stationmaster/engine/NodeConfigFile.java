@@ -37,7 +37,66 @@ public final class NodeConfigFile {
     /// The configuration of a node without a supervisor.
     ///
     /// @param replacement whether the node takes the place of a lost disk, instead of founding the cluster
-    public record Service(NodeConfig config, boolean replacement) {}
+    /// @param automaticReplacement whether the node chooses a new disk ID and rejoins when its directory is empty
+    /// @param recovery the number of the last recovery from a lost quorum; 0 if there was none
+    /// @param addedLater whether the node is new to a running cluster, which it must not found again
+    public record Service(
+            NodeConfig config, boolean replacement, boolean automaticReplacement, int recovery, boolean addedLater) {
+        public Service {
+            if (recovery < 0) {
+                throw new IllegalArgumentException("recovery must be 0 or more, but is " + recovery);
+            }
+        }
+
+        public Service(NodeConfig config, boolean replacement) {
+            this(config, replacement, false, 0, false);
+        }
+
+        public Builder toBuilder() {
+            return new Builder(this);
+        }
+
+        /// Builds a value of [Service].
+        public static final class Builder {
+            private NodeConfig config;
+            private final boolean replacement;
+            private boolean automaticReplacement;
+            private int recovery;
+            private boolean addedLater;
+
+            private Builder(Service from) {
+                config = from.config;
+                replacement = from.replacement;
+                automaticReplacement = from.automaticReplacement;
+                recovery = from.recovery;
+                addedLater = from.addedLater;
+            }
+
+            public Builder config(NodeConfig value) {
+                config = value;
+                return this;
+            }
+
+            public Builder automaticReplacement(boolean value) {
+                automaticReplacement = value;
+                return this;
+            }
+
+            public Builder recovery(int value) {
+                recovery = value;
+                return this;
+            }
+
+            public Builder addedLater(boolean value) {
+                addedLater = value;
+                return this;
+            }
+
+            public Service build() {
+                return new Service(config, replacement, automaticReplacement, recovery, addedLater);
+            }
+        }
+    }
 
     /// Reads a file that people edit. Unlike [#read], which must accept the files of other releases' supervisors, it
     /// rejects unknown fields, and requires mutual TLS between nodes off loopback.
@@ -48,7 +107,12 @@ public final class NodeConfigFile {
             Form form = JsonSettings.read(file, Form.class);
             NodeConfig config = form.toConfig(directoryOf(file));
             NodeConfigRules.check(config);
-            return new Service(config, Boolean.TRUE.equals(form.replacement()));
+            return new Service(config, Boolean.TRUE.equals(form.replacement()))
+                    .toBuilder()
+                            .automaticReplacement(Boolean.TRUE.equals(form.automaticReplacement()))
+                            .recovery(Objects.requireNonNullElse(form.recovery(), 0))
+                            .addedLater(Boolean.TRUE.equals(form.addedLater()))
+                            .build();
         } catch (IllegalArgumentException cause) {
             throw new IllegalArgumentException("Invalid node configuration " + file + ": " + cause.getMessage(), cause);
         }
@@ -99,7 +163,16 @@ public final class NodeConfigFile {
             ProtocolsForm protocols,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Boolean replacement) {
+            Boolean replacement,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Boolean automaticReplacement,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Integer recovery,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Boolean addedLater) {
 
         static Form of(NodeConfig config) {
             return new Form(
@@ -125,6 +198,9 @@ public final class NodeConfigFile {
                     config.network().advertisedHost(),
                     config.network().peerTls().orElse(null),
                     ProtocolsForm.of(config.protocols()),
+                    null,
+                    null,
+                    null,
                     null);
         }
 

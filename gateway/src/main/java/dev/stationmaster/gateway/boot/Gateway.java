@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.boot;
 
+import dev.stationmaster.engine.contract.CertificateExpiry;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.NodeAddresses;
@@ -51,6 +52,8 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// A running gateway: its listeners, and what stands behind them. Close order is the reverse of start order.
 public final class Gateway implements AutoCloseable {
@@ -76,6 +79,11 @@ public final class Gateway implements AutoCloseable {
     private final ScheduledExecutorService sweeper;
     private final ScheduledExecutorService coordinator = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("coordinator").factory());
+
+    /// Its requests may wait for seconds, which must not delay the renewal of the lease.
+    private final ScheduledExecutorService replicaRaiser = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("replica raiser").factory());
+
     private final Addresses addresses;
     private List<Route> restRoutes = List.of();
     private ApiRouter apiRouter = new ApiRouter();
@@ -85,8 +93,9 @@ public final class Gateway implements AutoCloseable {
     /// @throws IOException when a port is taken
     public static Gateway start(GatewayConfig config, RestSettings settings, MetricsSettings metrics)
             throws IOException {
+        NodeAddresses nodes = new NodeAddresses(config);
         Brokers brokers = new NatsBrokers(
-                        new NodeAddresses(config)::brokers,
+                        nodes::brokers,
                         config.internalUser(),
                         config.internalPassword(),
                         Optional.ofNullable(config.tls())
@@ -96,7 +105,9 @@ public final class Gateway implements AutoCloseable {
                 config.metadata().jdbcUrl(),
                 config.metadata().user(),
                 config.metadata().password()));
-        return start(config, settings, metrics, brokers, metadata);
+        Gateway gateway = start(config, settings, metrics, brokers, metadata);
+        nodes.follow(gateway.watching::clientAddresses);
+        return gateway;
     }
 
     /// The same over given brokers and stores, for tests.
@@ -195,10 +206,19 @@ public final class Gateway implements AutoCloseable {
         DeadLetterAdmin deadLetters = new DeadLetterAdmin(metadata, jobs);
         Sites.Ports ports = new Sites.Ports();
         Sites sites = new Sites(config, brokers, metadata, watching, shelf, ports);
+        sites.hostScaler()
+                .ifPresent(scaler -> replicaRaiser.scheduleWithFixedDelay(
+                        () -> {
+                            if (primary.isHeld()) {
+                                scaler.maybeRaiseReplicas();
+                            }
+                        },
+                        2,
+                        2,
+                        TimeUnit.SECONDS));
         own.sessions(sessions::count);
         own.droppedLetters(deadLetters, DeadLetterAdmin::dropped);
-        ExporterSite exporter =
-                new ExporterSite(watching.watch(), metadata, new NodeAddresses(config)::monitors, own, clock);
+        ExporterSite exporter = new ExporterSite(watching.watch(), metadata, sites.addresses()::monitors, own, clock);
         String host = config.host();
         Optional<TlsFiles> secured = Optional.ofNullable(config.tls()).map(GatewayConfig.Tls::listeners);
         HttpServer.Port restPort = http.open(
@@ -213,9 +233,21 @@ public final class Gateway implements AutoCloseable {
         HttpServer.Port exporterPort = http.open(
                 host, config.ports().exporter(), Limits.ofBody(EXPORTER_BODY_BYTES_MAX), exporter, tls(secured));
         ports.exporter = exporterPort.port();
+        Supplier<Optional<CertificateExpiry>> certificate =
+                CertificateExpiry.watch(Stream.of(secured, ofRest(settings, secured))
+                        .flatMap(Optional::stream)
+                        .toList());
+        own.certificate(certificate);
         // Last, since a management API that answers is what others take for ready.
         ManagementSite management = sites.management(
-                passwords, users, new UserNews(users, sessions, brokers.internal()), deadLetters, jobs, audit, clock);
+                passwords,
+                users,
+                new UserNews(users, sessions, brokers.internal()),
+                deadLetters,
+                jobs,
+                audit,
+                certificate,
+                clock);
         apiRouter = management.routes();
         HttpServer.Port apiPort = http.open(
                 host,
@@ -289,6 +321,7 @@ public final class Gateway implements AutoCloseable {
     public void close() {
         sweeper.shutdownNow();
         coordinator.shutdown();
+        replicaRaiser.shutdownNow();
         own.close();
         http.close();
         jobs.close();

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.boot;
 
+import dev.stationmaster.engine.contract.CertificateExpiry;
 import dev.stationmaster.engine.contract.FeedTicket;
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.NodeAddresses;
@@ -111,6 +112,8 @@ import dev.stationmaster.gateway.message.ScheduleAdmin;
 import dev.stationmaster.gateway.message.SchedulesQuery;
 import dev.stationmaster.gateway.message.TopicSender;
 import dev.stationmaster.gateway.permission.Authorizer;
+import dev.stationmaster.gateway.scaling.HostScaler;
+import dev.stationmaster.gateway.scaling.ScaleClient;
 import dev.stationmaster.gateway.schema.SchemaAdmin;
 import dev.stationmaster.gateway.schema.SchemaQuery;
 import dev.stationmaster.gateway.schema.SchemaReadings;
@@ -152,6 +155,7 @@ final class Sites {
 
     private final GatewayConfig config;
     private final NodeAddresses addresses;
+    private final Optional<HostScaler> hostScaler;
     private final Brokers brokers;
     private final MetadataStores metadata;
     private final Watching watching;
@@ -178,6 +182,10 @@ final class Sites {
             Ports ports) {
         this.config = config;
         this.addresses = new NodeAddresses(config);
+        addresses.follow(watching::clientAddresses);
+        this.hostScaler = config.supervisorSocket() == null
+                ? Optional.of(new HostScaler(ScaleClient.over(brokers.internal()), metadata.settings()))
+                : Optional.empty();
         this.brokers = brokers;
         this.metadata = metadata;
         this.watching = watching;
@@ -189,6 +197,15 @@ final class Sites {
         this.schemaAdmin = new SchemaAdmin(metadata.schemas(), stationSchemas, shelf, metadata.undos());
     }
 
+    NodeAddresses addresses() {
+        return addresses;
+    }
+
+    /// Empty with a supervisor.
+    Optional<HostScaler> hostScaler() {
+        return hostScaler;
+    }
+
     ManagementSite management(
             Passwords passwords,
             KnownUsers known,
@@ -196,6 +213,7 @@ final class Sites {
             DeadLetterAdmin deadLetters,
             Jobs jobs,
             AuditTrail audit,
+            Supplier<Optional<CertificateExpiry>> certificate,
             Clock clock) {
         AdminTokens tokens = new AdminTokens(config.jwtSecret(), config.refreshJwtSecret(), clock);
         UserLogin login = new UserLogin(metadata.users(), passwords, tokens, known);
@@ -224,7 +242,8 @@ final class Sites {
                 stations, stationSchemas, forms, deadLetters, browser, new LetterForms(watch, metadata));
         MonitoringRoutes monitoring = new MonitoringRoutes(watch, forms, overview, deadLetters, VERSION);
         MessagesQuery messages = new MessagesQuery(brokers.internal(), browser, shelf, stations, watch, metadata);
-        ClusterQuery cluster = cluster(deadLetters);
+        ClusterQuery cluster =
+                cluster(deadLetters, () -> certificate.get().flatMap(expiry -> expiry.problem(clock.instant())));
         StationsQuery list = new StationsQuery(watch, metadata, deadLetters);
         GroupsQuery groups = new GroupsQuery(watch, watching.history(), metadata);
         DashboardRoutes dashboard =
@@ -243,7 +262,7 @@ final class Sites {
                 .with(new TagRoutes(stations, metadata)::addTo)
                 .with(monitoring::addTo)
                 .with(new ClusterRoutes(cluster, new NodeAdmin(supervisor(), brokers.internal()), this::connect)::addTo)
-                .with(new ScaleRoutes(supervisor(), new Moves(brokers.internal()))::addTo)
+                .with(new ScaleRoutes(supervisor(), hostScaler, new Moves(brokers.internal()))::addTo)
                 .with(stationRoutes(list, stations, deadLetters)::addTo)
                 .with(new QueueNameRoutes(watch, brokers.internal())::addTo)
                 .with(new StationDefaultsRoutes(new StationDefaultsAdmin(metadata.settings()))::addTo)
@@ -370,14 +389,15 @@ final class Sites {
                 Optional.ofNullable(config.supervisorSocket()).map(Path::of));
     }
 
-    private ClusterQuery cluster(DeadLetterAdmin deadLetters) {
+    private ClusterQuery cluster(DeadLetterAdmin deadLetters, Supplier<Optional<String>> gatewayProblem) {
         return new ClusterQuery(
                 watch,
                 supervisor(),
                 metadata,
                 deadLetters,
                 watching.events(),
-                () -> new ClusterQuery.Gateway(VERSION, ports.rest, ports.api, ports.exporter));
+                () -> new ClusterQuery.Gateway(VERSION, ports.rest, ports.api, ports.exporter),
+                gatewayProblem);
     }
 
     private StationRoutes stationRoutes(StationsQuery list, StationAdmin stations, DeadLetterAdmin deadLetters) {

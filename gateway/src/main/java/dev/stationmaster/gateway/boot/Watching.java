@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -58,6 +59,13 @@ record Watching(
                 history,
                 events,
                 dataDirectory.isPresent() ? Optional.empty() : Optional.of(folder));
+    }
+
+    /// `host:port` of each node, as the cluster last reported; empty before its first report. Never blocks.
+    List<String> clientAddresses() {
+        return watch.lastNodes().stream()
+                .map(node -> Objects.requireNonNullElse(node.client(), ""))
+                .toList();
     }
 
     void start() {

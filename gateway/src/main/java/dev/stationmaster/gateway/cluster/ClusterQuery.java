@@ -36,6 +36,7 @@ public final class ClusterQuery {
     private final DeadLetterAdmin deadLetters;
     private final Events events;
     private final Supplier<Gateway> gateway;
+    private final Supplier<Optional<String>> gatewayProblem;
 
     public ClusterQuery(
             Watch watch,
@@ -44,6 +45,19 @@ public final class ClusterQuery {
             DeadLetterAdmin deadLetters,
             Events events,
             Supplier<Gateway> gateway) {
+        this(watch, supervisor, metadata, deadLetters, events, gateway, Optional::empty);
+    }
+
+    /// @param gatewayProblem a clause about this gateway, such as "its certificate expires at …"
+    public ClusterQuery(
+            Watch watch,
+            SupervisorClient supervisor,
+            MetadataStores metadata,
+            DeadLetterAdmin deadLetters,
+            Events events,
+            Supplier<Gateway> gateway,
+            Supplier<Optional<String>> gatewayProblem) {
+        this.gatewayProblem = gatewayProblem;
         this.watch = watch;
         this.supervisor = supervisor;
         this.metadata = metadata;
@@ -61,16 +75,19 @@ public final class ClusterQuery {
         List<ClusterView.Node> nodes = new Nodes(picture, supervised, fresh).list(cluster);
         Health health =
                 Health.of(nodes, groups, picture.allWithInternal(), fresh).visibleTo(rights);
+        Optional<String> problem = gatewayProblem.get();
         return new ClusterView(
                 cluster.map(ClusterReply::clusterName).orElse(""),
                 gateway.get().version,
                 cluster.map(ClusterReply::syncName).orElse(""),
                 uptime(supervised, nodes),
                 health.state(),
-                health.sentence(),
+                health.sentence()
+                        + problem.map(text -> " This gateway is degraded: " + text + ".")
+                                .orElse(""),
                 health.trouble(),
                 nodes,
-                services(),
+                services(problem.isEmpty() ? "healthy" : "degraded"),
                 groups.stream().map(ClusterQuery::group).toList(),
                 placements(picture, groups, rights),
                 totals(picture, fresh),
@@ -91,7 +108,7 @@ public final class ClusterQuery {
                         .orElse(0));
     }
 
-    private List<ClusterView.Service> services() {
+    private List<ClusterView.Service> services(String gatewayState) {
         String database = switch (metadata.status()) {
             case MetadataStatus.Ready _ -> "healthy";
             case MetadataStatus.WrongSchema _ -> "degraded";
@@ -103,7 +120,7 @@ public final class ClusterQuery {
                 .orElse(0);
         Gateway own = gateway.get();
         return List.of(
-                new ClusterView.Service("gateway", "healthy", List.of(own.restPort, own.apiPort, own.exporterPort)),
+                new ClusterView.Service("gateway", gatewayState, List.of(own.restPort, own.apiPort, own.exporterPort)),
                 new ClusterView.Service("database", database, port == 0 ? List.of() : List.of(port)));
     }
 

@@ -3,6 +3,8 @@ package dev.stationmaster.gateway.export;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.watch.ClusterReply;
 import io.micrometer.core.instrument.Tags;
+import java.util.List;
+import java.util.Objects;
 
 /// The health of nodes, Raft groups and replicas as metrics.
 ///
@@ -39,11 +41,28 @@ final class HealthMetrics {
                     labels,
                     node.memoryRefusals());
         }
+        for (ClusterReply.Recreation recreation :
+                Objects.requireNonNullElse(node.recreations(), List.<ClusterReply.Recreation>of())) {
+            if (recreation.count() > 0) {
+                out.gauge(
+                        "memphis_node_streams_recreated_timestamp_seconds",
+                        "When streams of the Raft group restarted empty because their disk was lost",
+                        labels(node.id(), "group", recreation.group()),
+                        recreation.atMillis() / 1000.0);
+            }
+        }
         NodeHealth health = node.health();
         if (health != null) {
             refusal(node, "memory", health.has(NodeHealth.Finding.MEMORY_FULL));
             if (health.clock() != null) {
                 clock(labels, health.clock());
+            }
+            if (health.certificate() != null) {
+                out.gauge(
+                        "memphis_node_certificate_expiry_timestamp_seconds",
+                        "When the node's certificate, or that of its CA, expires",
+                        labels,
+                        health.certificate().expiryMillis() / 1000.0);
             }
             health.replicas().forEach(replica -> repairs(labels(node.id(), "group", replica.group()), replica));
         }

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.export;
 
+import dev.stationmaster.engine.contract.CertificateExpiry;
 import dev.stationmaster.engine.metrics.registry.MetricsRegistry;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -13,6 +14,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -53,6 +55,17 @@ public final class OwnMetrics implements AutoCloseable {
         Gauge.builder("memphis_rest_sessions", count)
                 .description("Broker connections held for REST API users")
                 .register(registry);
+    }
+
+    /// Registers nothing for a gateway without TLS.
+    public void certificate(Supplier<Optional<CertificateExpiry>> expiry) {
+        if (expiry.get().isPresent()) {
+            Gauge.builder(
+                            "memphis_gateway_certificate_expiry_timestamp_seconds",
+                            () -> expiry.get().orElseThrow().expiryMillis() / 1000.0)
+                    .description("When the gateway's certificate, or that of its CA, expires")
+                    .register(registry);
+        }
     }
 
     /// @param counter is kept by somebody else: the registry does not hold it

@@ -5,21 +5,33 @@ import dev.stationmaster.gateway.api.ScaleEndpoints;
 import dev.stationmaster.gateway.contract.MovesView;
 import dev.stationmaster.gateway.contract.RebalanceOptions;
 import dev.stationmaster.gateway.contract.ScaleView;
+import dev.stationmaster.gateway.scaling.HostScaler;
 import dev.stationmaster.gateway.station.Moves;
+import java.util.Optional;
 
 /// Serves [ScaleEndpoints].
 public final class ScaleRoutes {
     private final SupervisorClient supervisor;
+    private final Optional<HostScaler> hosts;
     private final Moves moves;
 
     public ScaleRoutes(SupervisorClient supervisor, Moves moves) {
+        this(supervisor, Optional.empty(), moves);
+    }
+
+    /// @param hosts present if the cluster has no supervisor
+    public ScaleRoutes(SupervisorClient supervisor, Optional<HostScaler> hosts, Moves moves) {
+        this.hosts = hosts;
         this.supervisor = supervisor;
         this.moves = moves;
     }
 
     public void addTo(ApiRouter router) {
-        router.add(ScaleEndpoints.GET, _ -> view());
-        router.add(ScaleEndpoints.SCALE, request -> supervisor.scale(request.body()));
+        router.add(ScaleEndpoints.GET, _ -> hosts.map(HostScaler::view).orElseGet(this::view));
+        router.add(
+                ScaleEndpoints.SCALE,
+                request -> hosts.map(scaler -> scaler.scale(request.body()))
+                        .orElseGet(() -> supervisor.scale(request.body())));
         router.add(
                 ScaleEndpoints.LIST_MOVES,
                 request -> new MovesView(moves.list(

@@ -86,6 +86,11 @@ public final class Watch implements AutoCloseable {
         }
     }
 
+    /// The nodes of the last report, however old it is. Never blocks.
+    public List<ClusterReply.Node> lastNodes() {
+        return picture.lastCluster().map(ClusterReply::nodeList).orElse(List.of());
+    }
+
     /// A picture of a round that began after this call: for what has only just been made.
     public Picture lookAnew() {
         lock.lock();

@@ -75,7 +75,7 @@ record AttentionOutput(Remote remote, int nodes) {
         return remote.shellCommand("group", subcommand, item.group(), "--station=" + item.station());
     }
 
-    /// `scale` raises all stations at once, but runs only on the cluster's own machine.
+    /// `scale` raises all stations at once, but another user may lack the right to run it.
     private Optional<String> replicaCommand(Item item) {
         if (remote.owned().isPresent()) {
             return Optional.of(remote.shellCommand("scale", "--nodes=" + nodes, "--raise-replicas"));

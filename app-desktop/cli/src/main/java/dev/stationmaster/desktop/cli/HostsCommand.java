@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.ExternalDatabase;
+import dev.stationmaster.desktop.cluster.HostCertificates;
+import dev.stationmaster.desktop.cluster.HostChanges;
 import dev.stationmaster.desktop.cluster.HostFiles;
 import dev.stationmaster.desktop.cluster.HostsPlan;
 import java.nio.file.Path;
@@ -18,8 +20,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "hosts",
         mixinStandardHelpOptions = true,
-        description = "Create the configuration and certificates of a multi-machine cluster.")
+        description = "Create and change the configuration and certificates of a multi-machine cluster.")
 final class HostsCommand extends CommandGroup {
+
+    private static final String COPY = "Copy the directories to their hosts.";
 
     static final class Directory {
         @Option(
@@ -129,6 +133,109 @@ final class HostsCommand extends CommandGroup {
         }
         Path file = directory.files().replace(node);
         Output.stdout().println("Changed " + file + ". Copy it to the node's host, and start the node.");
+        return 0;
+    }
+
+    @Command(
+            name = "add",
+            mixinStandardHelpOptions = true,
+            description = "Create the files of further nodes, before 'scale'.")
+    int add(
+            @Mixin Directory directory,
+            @Option(
+                            names = "--nodes",
+                            required = true,
+                            split = ",",
+                            paramLabel = "HOST",
+                            description = "Host names or IP addresses of the 2 or 4 new nodes.")
+                    List<String> nodes) {
+        List<Path> created = new HostChanges(directory.path).addNodes(nodes, Instant.now());
+        Output out = Output.stdout();
+        for (int index = 0; index < created.size(); index++) {
+            out.println("Created " + created.get(index) + " for " + nodes.get(index) + ".");
+        }
+        out.println("Copy all directories to their hosts, start the new nodes, and run 'scale'.");
+        return 0;
+    }
+
+    @Command(
+            name = "remove",
+            mixinStandardHelpOptions = true,
+            description = "Take the nodes with the highest numbers out of the files, after 'scale'.")
+    int remove(
+            @Mixin Directory directory,
+            @Option(
+                            names = "--keep",
+                            required = true,
+                            paramLabel = "N",
+                            description = "Number of nodes that remain: 1 or 3.")
+                    int keep) {
+        Output out = Output.stdout();
+        new HostChanges(directory.path)
+                .keepNodes(keep)
+                .forEach(removed -> out.println("Moved a removed node's files to " + removed + "."));
+        out.println(COPY + " No restart is needed.");
+        return 0;
+    }
+
+    @Command(
+            name = "recover",
+            mixinStandardHelpOptions = true,
+            description = "Change the configuration of all nodes so that they recover from a lost quorum.")
+    int recover(
+            @Mixin Directory directory,
+            @Option(names = "--cancel", description = "Withdraw a recovery that is not confirmed yet.")
+                    boolean cancel) {
+        int number = new HostChanges(directory.path).requestRecovery(cancel);
+        Output.stdout()
+                .println(
+                        cancel
+                                ? "Canceled recovery " + (number + 1) + ". " + COPY + " Then restart all nodes."
+                                : "Requested recovery " + number + ". " + COPY
+                                        + " Then restart all nodes, and run 'recover --config'.");
+        return 0;
+    }
+
+    @Command(
+            name = "rotate-ca",
+            mixinStandardHelpOptions = true,
+            description = "Replace the CA in three steps, while the cluster runs.")
+    int rotateCa(
+            @Mixin Directory directory,
+            @Parameters(
+                            paramLabel = "STEP",
+                            description =
+                                    "In this order: trust (a new CA), issue (new certificates), retire (the old CA).")
+                    String step) {
+        HostCertificates certificates = new HostCertificates(directory.path);
+        String next = switch (step) {
+            case "trust" -> {
+                certificates.trustNext(Instant.now());
+                yield " Give clients/ca.pem to all clients. Then run 'hosts rotate-ca issue'.";
+            }
+            case "issue" -> {
+                certificates.issueFromNext(Instant.now());
+                yield " Then run 'hosts rotate-ca retire'.";
+            }
+            case "retire" -> {
+                certificates.retirePrevious();
+                yield " Give clients/ca.pem to all clients. To close the connections of the old CA, restart one process at a time.";
+            }
+            default -> throw ClusterException.wrongUsage("STEP must be trust, issue or retire, but is '" + step + "'");
+        };
+        Output.stdout().println(COPY + next);
+        return 0;
+    }
+
+    @Command(
+            name = "rotate-secrets",
+            mixinStandardHelpOptions = true,
+            description = "Replace the gateways' password and the keys that sign tokens.")
+    int rotateSecrets(@Mixin Directory directory) {
+        new HostChanges(directory.path).rotateSecrets();
+        Output.stdout()
+                .println(COPY + " Then restart node 1, the gateways, and the other nodes, one at a time."
+                        + " Users must log in again, and webhooks must be set again.");
         return 0;
     }
 

@@ -2,6 +2,8 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.ClusterRecovery;
+import dev.stationmaster.desktop.cluster.HostRecovery;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -25,6 +27,12 @@ final class RecoverCommand implements Callable<Integer> {
             description = "Node to recover from (default: the most recent replica of each Raft group).")
     private @Nullable Integer from;
 
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Configuration file of any node of a multi-machine cluster, after 'hosts recover'.")
+    private @Nullable Path config;
+
     @Option(names = "--yes", description = "Confirm the recovery. Without it, only show what may be lost.")
     private boolean yes;
 
@@ -32,22 +40,39 @@ final class RecoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (config != null) {
+            return recoverHosts(config);
+        }
         try (ClusterRecovery recovery =
                 ClusterRecovery.plan(common.data(), from == null ? OptionalInt.empty() : OptionalInt.of(from))) {
             List<String> plan = recovery.describe();
-            if (!common.json()) {
-                plan.forEach(Output.stdout()::println);
-            }
-            if (!yes) {
-                throw ClusterException.wrongUsage((common.json() ? String.join(" ", plan) + " " : "")
-                        + "No changes were made. Add --yes to recover");
-            }
+            showAndRequireConfirmation(plan);
             recovery.apply();
             common.report(
                     new Result(true, plan, recovery.logFile().toString()),
                     "Recovery complete; see " + recovery.logFile() + ". Start the cluster with: "
                             + common.shellCommand(List.of("up")));
             return 0;
+        }
+    }
+
+    private int recoverHosts(Path file) {
+        if (from != null) {
+            throw ClusterException.wrongUsage("--from cannot be combined with --config");
+        }
+        List<String> plan = HostRecovery.review(file, yes);
+        showAndRequireConfirmation(plan);
+        common.report(new Result(true, plan, ""), "Recovery confirmed. The nodes carry it out, log it, and start.");
+        return 0;
+    }
+
+    private void showAndRequireConfirmation(List<String> plan) {
+        if (!common.json()) {
+            plan.forEach(Output.stdout()::println);
+        }
+        if (!yes) {
+            throw ClusterException.wrongUsage(
+                    (common.json() ? String.join(" ", plan) + " " : "") + "No changes were made. Add --yes to recover");
         }
     }
 }

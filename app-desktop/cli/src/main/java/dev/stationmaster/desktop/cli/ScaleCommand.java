@@ -1,33 +1,33 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
-import dev.stationmaster.gateway.Refusal;
-import dev.stationmaster.gateway.SupervisorClient;
+import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.contract.ScaleChange;
 import dev.stationmaster.gateway.contract.ScalePlan;
 import dev.stationmaster.gateway.contract.ScaleProgress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// Changes the number of nodes of the running local cluster.
+/// Changes the number of nodes of a running cluster.
 @Command(
         name = "scale",
         mixinStandardHelpOptions = true,
-        description = "Change the number of nodes of the local cluster while it runs.")
+        description = "Change the number of nodes of a cluster while it runs.")
 final class ScaleCommand implements Callable<Integer> {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     private record Result(ScalePlan plan, boolean finished) {}
 
     @Mixin
-    private final Common common = new Common();
+    private final Remote remote = new Remote();
 
     @Option(names = "--nodes", required = true, paramLabel = "N", description = "Number of nodes: 1, 3 or 5.")
     private int nodes;
@@ -53,20 +53,28 @@ final class ScaleCommand implements Callable<Integer> {
         if (nodes != 1 && nodes != 3 && nodes != 5) {
             throw ClusterException.wrongUsage("--nodes must be 1, 3 or 5, got " + nodes);
         }
-        SupervisorClient supervisor = LocalSupervisor.require(common.data());
-        ScalePlan plan = request(supervisor);
+        Optional<DataDirectory> local = remote.owned();
+        if (local.isPresent()) {
+            return scale(new ScaleTarget.OfSupervisor(LocalSupervisor.require(local.get())));
+        }
+        try (ApiClient api = remote.connect()) {
+            return scale(new ScaleTarget.OfGateway(api));
+        }
+    }
+
+    private int scale(ScaleTarget target) throws InterruptedException {
+        ScalePlan plan = target.scale(new ScaleChange(nodes, shrink, raiseReplicas, dryRun));
         describe(plan).forEach(this::print);
         if (dryRun) {
-            common.report(new Result(plan, false), withOffer("No changes were made.", plan));
+            remote.report(new Result(plan, false), withOffer("No changes were made.", plan));
         } else if (noWait) {
-            common.report(
-                    new Result(plan, false), "To see the progress, run: " + common.shellCommand(List.of("status")));
+            remote.report(new Result(plan, false), "To see the progress, run: " + remote.shellCommand("status"));
         } else {
-            follow(supervisor);
+            follow(target);
             if (raiseReplicas) {
-                requireRaised(plan, supervisor.scale(new ScaleChange(nodes, false, true, true)));
+                requireRaised(plan, target.scale(new ScaleChange(nodes, false, true, true)));
             }
-            common.report(
+            remote.report(
                     new Result(plan, true),
                     withOffer("The cluster has " + TypedValues.formatCount(nodes, "node") + ".", plan));
         }
@@ -95,18 +103,6 @@ final class ScaleCommand implements Callable<Integer> {
                     "the cluster has " + remaining.to() + " nodes, but these still have 1 replica: "
                             + String.join(", ", names)
                             + ". Run `station edit NAME --replicas 3` to retry, and `moves` to see the reason");
-        }
-    }
-
-    private ScalePlan request(SupervisorClient supervisor) {
-        try {
-            return supervisor.scale(new ScaleChange(nodes, shrink, raiseReplicas, dryRun));
-        } catch (Refusal refusal) {
-            if (refusal.text().startsWith("unknown operation")) {
-                throw ClusterException.failed(
-                        "SM-SCALE", "the supervisor runs an earlier release; run `down` and `up`, and then scale");
-            }
-            throw refusal.code().equals("SM-USAGE") ? ClusterException.wrongUsage(refusal.text()) : refusal;
         }
     }
 
@@ -140,12 +136,14 @@ final class ScaleCommand implements Callable<Integer> {
                 "To raise " + plan.singleReplicaStations()
                         + (plan.singleReplicaStations() == 1 ? " station or stream" : " stations and streams")
                         + " from 1 to 3 replicas, run: "
-                        + common.shellCommand(List.of("scale", "--nodes", String.valueOf(nodes), "--raise-replicas")));
+                        + remote.shellCommand("scale", "--nodes", String.valueOf(nodes), "--raise-replicas"));
     }
 
-    private void follow(SupervisorClient supervisor) throws InterruptedException {
+    private void follow(ScaleTarget target) throws InterruptedException {
         ScaleProgress shown = null;
-        for (ScaleProgress now = progress(supervisor); now != null; now = progress(supervisor)) {
+        for (ScaleProgress now = target.progress().orElse(null);
+                now != null;
+                now = target.progress().orElse(null)) {
             if (shown == null) {
                 print("Scaling continues even if you press Ctrl-C.");
             }
@@ -157,17 +155,8 @@ final class ScaleCommand implements Callable<Integer> {
         }
     }
 
-    private @Nullable ScaleProgress progress(SupervisorClient supervisor) {
-        try {
-            return supervisor.status().scaling();
-        } catch (Refusal refusal) {
-            throw ClusterException.failed(
-                    refusal.code(), refusal.text() + ". If it has stopped, scaling continues with the next `up`");
-        }
-    }
-
     private void print(String line) {
-        if (!common.json()) {
+        if (!remote.json()) {
             Output.stdout().println(line);
         }
     }

@@ -5,12 +5,15 @@ import dev.stationmaster.desktop.cluster.HealthProbe;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
 import dev.stationmaster.desktop.i18n.AttentionText;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
+import dev.stationmaster.gateway.api.ScaleEndpoints;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.ScaleProgress;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,6 +67,7 @@ final class StatusCommand implements Callable<Integer> {
             List<String> lines = new ArrayList<>(List.of(
                     (cluster.name().isEmpty() ? "cluster" : cluster.name()) + ": " + cluster.state(),
                     "  " + cluster.sentence()));
+            readScaling(api).ifPresent(progress -> lines.add("  scaling   " + ScaleCommand.describe(progress)));
             for (ClusterView.Node node : cluster.nodes()) {
                 lines.add("  node %d    %-10s  %s  %s"
                         .formatted(node.id(), node.state(), node.client(), node.reason())
@@ -76,6 +80,17 @@ final class StatusCommand implements Callable<Integer> {
             }
             finish(cluster, cluster.nodes().size(), () -> readAttention(api));
             return 0;
+        }
+    }
+
+    /// Empty also if the gateway cannot tell, which the state of the nodes then explains.
+    private Optional<ScaleProgress> readScaling(ApiClient api) {
+        try {
+            return remote.json()
+                    ? Optional.empty()
+                    : Optional.ofNullable(api.send(ScaleEndpoints.GET.call()).scaling());
+        } catch (LinkException _) {
+            return Optional.empty();
         }
     }
 

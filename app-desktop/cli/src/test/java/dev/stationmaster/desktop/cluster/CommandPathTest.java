@@ -8,6 +8,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import dev.stationmaster.engine.boot.ClusterStorage;
 import dev.stationmaster.engine.boot.QuorumRecovery;
+import dev.stationmaster.engine.group.ScalePhase;
+import dev.stationmaster.engine.group.Topology;
 import dev.stationmaster.testing.ProductClasses;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -50,7 +52,8 @@ class CommandPathTest {
                                 "dev.stationmaster.gateway.http..")
                         .and(not(resideInAnyPackage(
                                 "dev.stationmaster.engine.contract..", "dev.stationmaster.engine.input..")))
-                        .and(not(belongToAnyOf(ClusterStorage.class, QuorumRecovery.class))))
+                        .and(not(belongToAnyOf(
+                                ClusterStorage.class, QuorumRecovery.class, Topology.class, ScalePhase.class))))
                 .because("they are other processes; only the files of stopped nodes are handled here")
                 .check(imported);
     }

@@ -56,6 +56,10 @@ public final class ClusterRecovery implements AutoCloseable {
 
     /// What each group continues from and what may be lost, a sentence or two in each line.
     public List<String> describe() {
+        return describe(plan);
+    }
+
+    static List<String> describe(QuorumRecovery plan) {
         if (plan.losesEverything()) {
             return List.of("No node has a usable replica of the meta group. All stations, streams and messages are"
                     + " lost, and the cluster starts empty. Users and schemas are kept.");

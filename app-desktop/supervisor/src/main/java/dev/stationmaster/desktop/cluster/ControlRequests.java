@@ -4,6 +4,7 @@ import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.contract.ScaleChange;
 import dev.stationmaster.gateway.contract.ScalePlan;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
+import dev.stationmaster.gateway.scaling.ScaleClient;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

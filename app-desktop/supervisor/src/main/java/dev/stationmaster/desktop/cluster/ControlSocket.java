@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.gateway.ControlChannel;
+import dev.stationmaster.gateway.Refusal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -106,6 +107,8 @@ final class ControlSocket implements AutoCloseable {
         try {
             return handler.apply(JsonFile.JSON.readTree(line));
         } catch (ClusterException cause) {
+            return Map.of("ok", false, "code", cause.code(), "message", cause.text());
+        } catch (Refusal cause) {
             return Map.of("ok", false, "code", cause.code(), "message", cause.text());
         } catch (JacksonException cause) {
             return Map.of("ok", false, "code", "SM-USAGE", "message", "the request is not valid JSON");

@@ -1,11 +1,14 @@
 package dev.stationmaster.desktop.cluster;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.engine.input.HostNames;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.GatewayConfig;
+import dev.stationmaster.metadata.PasswordHash;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +26,8 @@ record GatewayFile(
         String internalPassword,
         String jwtSecret,
         String refreshJwtSecret,
-        String rootPasswordHash,
+        @Nullable String rootPasswordHash,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String rootPassword,
         @Nullable Tls tls,
         @Nullable String connectionToken,
         @Nullable List<String> allowedOrigins,
@@ -43,7 +47,15 @@ record GatewayFile(
         if (!metadata.jdbcUrl().startsWith("jdbc:postgresql://")) {
             throw new InvalidInputException("metadata.jdbcUrl must start with jdbc:postgresql://");
         }
-        if (!rootPasswordHash.matches("\\$2[aby]\\$\\d\\d\\$.{53}")) {
+        if ((rootPasswordHash == null) == (rootPassword == null)) {
+            throw new InvalidInputException("exactly one of rootPasswordHash and rootPassword is required");
+        }
+        if (rootPassword != null) {
+            if (rootPassword.isEmpty() || rootPassword.equals(ClusterOptions.DEFAULT_PASSWORD)) {
+                throw new InvalidInputException("rootPassword must be neither empty nor the default password");
+            }
+            RootPassword.check(rootPassword);
+        } else if (!firstRootPasswordHash().matches("\\$2[aby]\\$\\d\\d\\$.{53}")) {
             throw new InvalidInputException("rootPasswordHash must be a bcrypt hash");
         }
         return new GatewayConfig(
@@ -67,6 +79,10 @@ record GatewayFile(
                                 tls.brokers.resolvedIn(base),
                                 new TlsFiles("", "", "ca.pem")),
                 requireNonNullElse(trustedProxies, List.of()));
+    }
+
+    String firstRootPasswordHash() {
+        return rootPassword == null ? requireNonNull(rootPasswordHash) : PasswordHash.of(rootPassword);
     }
 
     private static void requireAll(String field, List<String> values, String pattern, String expected) {

@@ -33,6 +33,7 @@ public final class GatewayService {
                     ClusterException.WRONG_USAGE,
                     "Invalid gateway configuration " + configFile + ": " + invalid.getMessage());
         }
+        DnsCache.shorten();
         try (DataLock _ = DataLock.takeForService(directory)) {
             prepareDatabase(file);
             return GatewayMain.serve(config);
@@ -42,16 +43,16 @@ public final class GatewayService {
     private static void prepareDatabase(GatewayFile file) {
         GatewayConfig.Metadata metadata = file.metadata();
         MetadataConfig connection = new MetadataConfig(metadata.jdbcUrl(), metadata.user(), metadata.password());
-        SharedDatabase.use(connection, stores -> createRoot(stores.users(), file.rootPasswordHash()));
+        SharedDatabase.use(connection, stores -> createRoot(stores.users(), file));
     }
 
     /// Another gateway may do the same at this moment.
-    private static void createRoot(UserStore users, String passwordHash) {
+    private static void createRoot(UserStore users, GatewayFile file) {
         if (users.byName("root").isPresent()) {
             return;
         }
         try {
-            users.create(User.create("root", User.UserType.ROOT, passwordHash));
+            users.create(User.create("root", User.UserType.ROOT, file.firstRootPasswordHash()));
         } catch (RuntimeException failure) {
             if (users.byName("root").isEmpty()) {
                 throw failure;

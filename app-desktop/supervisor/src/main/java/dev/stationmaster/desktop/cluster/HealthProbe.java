@@ -93,7 +93,8 @@ public final class HealthProbe {
             NodeHealth health =
                     response.has("health") ? Json.mapper().treeToValue(response.get("health"), NodeHealth.class) : null;
             if (response.path("status").asString("").equals("ok")) {
-                return node.assessed(HEALTHY, "", health);
+                String warning = health == null ? "" : health.reason().orElse("");
+                return node.assessed(warning.isEmpty() ? HEALTHY : DEGRADED, warning, health);
             }
             return response.has("error")
                     ? node.assessed(DEGRADED, response.path("error").asString(""), health)

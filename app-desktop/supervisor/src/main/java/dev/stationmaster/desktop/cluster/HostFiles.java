@@ -1,14 +1,17 @@
 package dev.stationmaster.desktop.cluster;
 
+import static dev.stationmaster.desktop.cluster.HostCertificates.CERTIFICATE;
+import static dev.stationmaster.desktop.cluster.HostCertificates.TRUSTED;
+import static dev.stationmaster.desktop.cluster.HostDirectories.GATEWAY_FILE;
+import static dev.stationmaster.desktop.cluster.HostDirectories.NODE_FILE;
+
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.NodeConfigFile;
-import dev.stationmaster.engine.contract.NodeCertificates;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.engine.input.HostNames;
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.PasswordHash;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The files of a cluster on several machines: one directory for each node and gateway, to be copied to its host, one
@@ -26,55 +28,48 @@ public final class HostFiles {
     /// Allows for a network and for volumes with slow fsyncs.
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final String ALL_ADDRESSES = "0.0.0.0";
-    private static final String CERTIFICATE = "host.pem";
-    private static final String TRUSTED = "ca.pem";
+    static final String ALL_ADDRESSES = "0.0.0.0";
     private static final String DATA = "data";
     private static final TlsFiles LISTENER = new TlsFiles(CERTIFICATE, CERTIFICATE, "");
-    private static final int DISK_ID_BYTES = 6;
 
-    private final Path root;
+    private final HostDirectories directories;
+    private final HostCertificates certificates;
 
     public HostFiles(Path root) {
-        this.root = root;
+        this.directories = new HostDirectories(root);
+        this.certificates = new HostCertificates(root);
     }
 
     /// Creates a new cluster's files.
     ///
     /// @return the directories of the nodes, then those of the gateways
     public List<Path> create(HostsPlan plan, Instant now) {
-        if (!list().isEmpty()) {
+        if (!directories.isEmpty()) {
             throw ClusterException.failed(
-                    "SM-DATA", root + " is not empty; use a new directory, so that no cluster's CA is overwritten");
+                    "SM-DATA",
+                    directories.root() + " is not empty; use a new directory, so that no cluster's CA is overwritten");
         }
-        Authority authority = new Authority(root.resolve("ca"), "stationmaster-" + ClusterIdentity.randomHex(4));
-        authority.provideWithoutServer(now);
+        String cluster = certificates.createAuthority(now);
         Secrets secrets = Secrets.random(plan.rootPassword(), plan.postgresUrl(), "");
         List<NodeConfig.Member> members = IntStream.rangeClosed(1, plan.nodes().size())
                 .mapToObj(node -> member(node, plan.nodes().get(node - 1)))
                 .toList();
         List<Path> created = new ArrayList<>();
         for (NodeConfig.Member member : members) {
-            Path directory = createDirectory("node-" + member.node());
-            NodeConfig config = nodeConfig(plan, authority.cluster(), secrets, members, member);
-            JsonFile.writeText(directory.resolve("node.json"), NodeConfigFile.toJson(config));
-            List<String> uris = List.of(NodeCertificates.uri(member.node()));
-            writeCertificate(
-                    directory, authority, authority.issueHost(name(directory), plan.namesOf(member.host()), uris, now));
+            Path directory = directories.create("node-" + member.node());
+            NodeConfig config = nodeConfig(plan, cluster, secrets, members, member);
+            JsonFile.writeText(directory.resolve(NODE_FILE), NodeConfigFile.toJson(config));
+            certificates.issueToNode(member.node(), plan.namesOf(member.host()), now);
             created.add(directory);
         }
         GatewayFile gateway = gatewayFile(plan, secrets);
         for (int number = 1; number <= plan.gateways().size(); number++) {
-            Path directory = createDirectory("gateway-" + number);
-            JsonFile.write(directory.resolve("gateway.json"), gateway);
+            Path directory = directories.create("gateway-" + number);
+            JsonFile.write(directory.resolve(GATEWAY_FILE), gateway);
             List<String> names = plan.namesOf(plan.gateways().get(number - 1));
-            writeCertificate(directory, authority, authority.issueHost(name(directory), names, List.of(), now));
+            certificates.issue(directory, names, List.of(), now);
             created.add(directory);
         }
-        Path clients = createDirectory("clients");
-        copy(authority.certificate(Authority.CA), clients);
-        copy(authority.certificate(Authority.CLIENT), clients);
-        copy(authority.key(Authority.CLIENT), clients);
         return created;
     }
 
@@ -82,23 +77,14 @@ public final class HostFiles {
     ///
     /// @return the files that changed
     public List<Path> renew(Instant now) {
-        Authority authority = Authority.existing(root.resolve("ca"), now);
-        List<Path> renewed = new ArrayList<>();
-        for (Path directory : list()) {
-            if (name(directory).matches("(node|gateway)-\\d+")) {
-                Path file = directory.resolve(CERTIFICATE);
-                writeCertificate(directory, authority, authority.renewHost(name(directory), file, now));
-                renewed.add(file);
-            }
-        }
-        return renewed;
+        return certificates.renew(now);
     }
 
     /// Gives the node a new disk ID, with which it rejoins the cluster empty.
     ///
     /// @return the file that changed
     public Path replace(int node) {
-        Path file = root.resolve("node-" + node).resolve("node.json");
+        Path file = directories.node(node).resolve(NODE_FILE);
         if (!Files.exists(file)) {
             throw ClusterException.failed("SM-CONFIG", "node " + node + " not found: " + file + " does not exist");
         }
@@ -107,15 +93,29 @@ public final class HostFiles {
                     "SM-NO-QUORUM", "node " + node + " cannot be replaced: it is the only node; restore a backup");
         }
         ObjectNode config = JsonFile.read(file, ObjectNode.class).orElseThrow();
-        ((ObjectNode) config.path("members").path(node - 1)).put("diskId", ClusterIdentity.randomHex(DISK_ID_BYTES));
+        ((ObjectNode) config.path("members").path(node - 1))
+                .put("diskId", ClusterIdentity.randomHex(HostDisk.ID_BYTES));
         JsonFile.write(file, config.put("replacement", true));
         return file;
     }
 
-    private static NodeConfig.Member member(int node, String host) {
+    static String serverName(int node) {
+        return "memphis-" + (node - 1);
+    }
+
+    static NodeConfig.Ports ports(NodeConfig.Member own) {
+        return new NodeConfig.Ports(
+                own.clientPort(),
+                PortKey.WEBSOCKET.standard(),
+                PortKey.MONITOR.standard(),
+                own.clusterPort(),
+                own.linkPort());
+    }
+
+    static NodeConfig.Member member(int node, String host) {
         return new NodeConfig.Member(
                 node,
-                ClusterIdentity.randomHex(DISK_ID_BYTES),
+                ClusterIdentity.randomHex(HostDisk.ID_BYTES),
                 host,
                 PortKey.CLIENT.standard(),
                 PortKey.CLUSTER.standard(),
@@ -128,17 +128,12 @@ public final class HostFiles {
         ProtocolSettings protocols = ProtocolSettings.NEW_CLUSTER.with(plan.protocols());
         return new NodeConfig(
                 own.node(),
-                "memphis-" + (own.node() - 1),
+                serverName(own.node()),
                 cluster,
                 secrets.clusterSecret(),
                 Path.of(DATA),
                 ALL_ADDRESSES,
-                new NodeConfig.Ports(
-                        own.clientPort(),
-                        PortKey.WEBSOCKET.standard(),
-                        PortKey.MONITOR.standard(),
-                        own.clusterPort(),
-                        own.linkPort()),
+                ports(own),
                 members,
                 NodeConfig.Sync.ALWAYS,
                 Duration.ofSeconds(1),
@@ -170,49 +165,10 @@ public final class HostFiles {
                 secrets.jwtSecret(),
                 secrets.refreshJwtSecret(),
                 PasswordHash.of(plan.rootPassword()),
+                null,
                 plan.clientTls() ? new GatewayFile.Tls(LISTENER, new TlsFiles("", "", TRUSTED)) : null,
                 "",
                 List.of(),
                 List.of());
-    }
-
-    private static void writeCertificate(Path directory, Authority authority, String certificateAndKey) {
-        JsonFile.writeText(directory.resolve(CERTIFICATE), certificateAndKey);
-        copy(authority.certificate(Authority.CA), directory);
-    }
-
-    private static void copy(Path file, Path directory) {
-        try {
-            JsonFile.writeTextIfChanged(directory.resolve(name(file)), Files.readString(file));
-        } catch (IOException cause) {
-            throw failed("read " + file, cause);
-        }
-    }
-
-    private Path createDirectory(String name) {
-        try {
-            return Files.createDirectories(root.resolve(name));
-        } catch (IOException cause) {
-            throw failed("create " + root.resolve(name), cause);
-        }
-    }
-
-    private List<Path> list() {
-        if (!Files.exists(root)) {
-            return List.of();
-        }
-        try (Stream<Path> entries = Files.list(root)) {
-            return entries.sorted().toList();
-        } catch (IOException cause) {
-            throw failed("list " + root, cause);
-        }
-    }
-
-    private static String name(Path path) {
-        return String.valueOf(path.getFileName());
-    }
-
-    private static ClusterException failed(String action, IOException cause) {
-        return ClusterException.failed("SM-DATA", "failed to " + action + ": " + DataDirectory.reason(cause));
     }
 }

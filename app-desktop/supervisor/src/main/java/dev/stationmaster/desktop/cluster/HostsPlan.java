@@ -62,7 +62,7 @@ public record HostsPlan(
         return Stream.concat(Stream.of(host), otherNames.stream()).toList();
     }
 
-    private static void checkHosts(String option, List<String> hosts) {
+    static void checkHosts(String option, List<String> hosts) {
         try {
             hosts.forEach(host -> HostNames.check("each of " + option, host));
         } catch (InvalidInputException invalid) {

@@ -1,6 +1,8 @@
 package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.contract.Inventory;
+import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.scaling.ScaleClient;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -139,8 +141,8 @@ final class NodeReplacement {
             if (other != node) {
                 try {
                     return Optional.of(onlyOn(node, inventoryOf(other)));
-                } catch (ClusterException failure) {
-                    LOG.info("Failed to list the stations of node-{}: {}", other, String.valueOf(failure.getCause()));
+                } catch (Refusal failure) {
+                    LOG.info("Failed to list the stations of node-{}: {}", other, failure.text());
                 }
             }
         }

@@ -6,25 +6,18 @@ import dev.stationmaster.engine.boot.ClusterStorage;
 import dev.stationmaster.engine.boot.NodeMain;
 import dev.stationmaster.engine.tls.PeerTls;
 import dev.stationmaster.metadata.MetadataConfig;
-import dev.stationmaster.metadata.MetadataException;
-import dev.stationmaster.metadata.MetadataStores;
-import dev.stationmaster.metadata.SettingsStore;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a node without a supervisor, and does the supervisor's part: it formats the data directory.
-///
-/// Each disk ID is formatted only once, which the database records. So a node whose disk is lost or not mounted cannot
-/// vote again as the peer that it was.
+/// Runs a node without a supervisor, and does the supervisor's part: it prepares the data directory.
 public final class NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(NodeService.class);
+    private static final Duration SURVIVOR_WAIT = Duration.ofSeconds(15);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private NodeService() {}
 
@@ -32,23 +25,65 @@ public final class NodeService {
     ///
     /// @param data replaces the file's `directory`
     public static void run(Path configFile, Optional<Path> data) {
-        NodeConfigFile.Service service = read(configFile);
+        NodeConfigFile.Service file = read(configFile);
         NodeConfig config =
-                data.map(Path::toAbsolutePath).map(service.config()::in).orElse(service.config());
+                data.map(Path::toAbsolutePath).map(file.config()::in).orElse(file.config());
+        DnsCache.shorten();
         try {
             var _ = PeerTls.of(config);
         } catch (IllegalArgumentException unusable) {
             throw new ClusterException("SM-TLS", ClusterException.WRONG_USAGE, String.valueOf(unusable.getMessage()));
         }
         try (DataLock _ = DataLock.takeForService(config.directory())) {
-            if (needsFormat(config, service.replacement())) {
-                format(config, service.replacement());
-            } else {
-                // In the background, because a formatted node starts without the database.
-                Thread.ofVirtual().name("record-disk").start(() -> recordExistingDisk(config));
-            }
-            NodeMain.serve(config);
+            NodeConfigFile.Service service = file.toBuilder().config(config).build();
+            HostDisk disk = new HostDisk(service);
+            NodeConfig prepared = config.withDiskId(disk.idWithoutFormatting()
+                    .orElseGet(() -> SharedDatabase.call(
+                            database(config),
+                            stores -> prepare(
+                                    service, afterSurvivors(disk, HostRecords.of(stores.settings(), config))))));
+            new HostRecorder(prepared).start();
+            NodeMain.serve(prepared);
         }
+    }
+
+    /// The database may be new because it was lost together with this node's disk. The other nodes then record the
+    /// cluster
+    /// again, and this one must not become the member that it was.
+    private static HostRecords afterSurvivors(HostDisk disk, HostRecords records) {
+        if (disk.foundsUnattended(records)) {
+            LOG.info(
+                    "The database has no record of this node; waiting {} s before founding a cluster",
+                    SURVIVOR_WAIT.toSeconds());
+            long deadline = System.nanoTime() + SURVIVOR_WAIT.toNanos();
+            while (System.nanoTime() - deadline < 0 && disk.foundsUnattended(records)) {
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            }
+        }
+        return records;
+    }
+
+    /// Blocks during a recovery until the operator has confirmed it.
+    ///
+    /// @return the disk ID to start with
+    static String prepare(NodeConfigFile.Service configured, HostRecords records) {
+        NodeConfigFile.Service service = configured.toBuilder()
+                .recovery(Math.max(configured.recovery(), records.recordRecovery(0)))
+                .build();
+        NodeConfig config = service.config();
+        HostDisk disk = new HostDisk(service);
+        HostRecovery recovery = new HostRecovery(records, service.recovery());
+        if (disk.isCurrent(ClusterStorage.diskId(config.directory()))
+                || !recovery.isPendingFor(config.node(), disk.latestTopology(records))) {
+            return disk.format(records);
+        }
+        HostRecovery.Report report = recovery.report(disk, config);
+        LOG.warn("Waiting until recovery {} is confirmed with `stationmaster recover --config`", service.recovery());
+        while (!recovery.tryApply(config.withDiskId(disk.plannedId()), report)) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        new HostRecorder(config.withDiskId(disk.plannedId())).record(records.settings());
+        return disk.plannedId();
     }
 
     static NodeConfigFile.Service read(Path file) {
@@ -59,79 +94,8 @@ public final class NodeService {
         }
     }
 
-    /// Other directories are left to the node, which refuses those of another disk ID.
-    static boolean needsFormat(NodeConfig config, boolean isReplacement) {
-        Path directory = config.directory();
-        return isReplacement
-                ? !ClusterStorage.diskId(directory).equals(diskId(config))
-                : !Files.exists(directory.resolve("disk.json")) && !Files.exists(directory.resolve("raft"));
-    }
-
-    private static void format(NodeConfig config, boolean isReplacement) {
-        SharedDatabase.use(database(config), stores -> format(config, isReplacement, stores.settings()));
-    }
-
-    private static void recordExistingDisk(NodeConfig config) {
-        try (MetadataStores stores = MetadataStores.connect(database(config))) {
-            recordExistingDisk(config, stores.settings());
-        } catch (MetadataException failure) {
-            LOG.info("Failed to record the disk ID; will retry at the next start: {}", failure.getMessage());
-        }
-    }
-
-    /// The database has no record of a directory that a supervisor formatted, or that is older than the database.
-    static void recordExistingDisk(NodeConfig config, SettingsStore settings) {
-        if (ClusterStorage.diskId(config.directory()).equals(diskId(config))) {
-            tryRecordDisk(config, settings);
-        }
-    }
-
-    /// Returns false if the disk ID is already recorded.
-    private static boolean tryRecordDisk(NodeConfig config, SettingsStore settings) {
-        return settings.compareAndSet(
-                diskKey(config), Optional.empty(), Instant.now().toString());
-    }
-
-    static void format(NodeConfig config, boolean isReplacement, SettingsStore settings) {
-        Path directory = config.directory();
-        if (!tryRecordDisk(config, settings)) {
-            throw new ClusterException(
-                    "SM-DISK-IDENTITY",
-                    ClusterException.DISK_LOST,
-                    "node " + config.node() + " has run before with disk ID " + diskId(config) + ", but " + directory
-                            + " does not contain its data. Check the path and the mount. If the disk is lost, "
-                            + (config.members().size() == 1
-                                    ? "create a new cluster and restore a backup"
-                                    : "run `stationmaster hosts replace " + config.node() + "`"));
-        }
-        try {
-            if (isReplacement) {
-                List<String> diskIds =
-                        config.members().stream().map(NodeConfig.Member::diskId).toList();
-                // A replacement uses no directory but the node's own.
-                List<Path> directories = Collections.nCopies(diskIds.size(), directory);
-                new ClusterStorage(config.clusterName(), config.secret(), directories, diskIds).replace(config.node());
-            } else {
-                ClusterStorage.format(directory, diskId(config));
-            }
-        } catch (IOException cause) {
-            // The node has not run with this disk ID, so the next start may use it.
-            settings.remove(diskKey(config));
-            throw ClusterException.failed(
-                    "SM-DATA", "failed to format " + directory + ": " + DataDirectory.reason(cause));
-        }
-    }
-
-    private static MetadataConfig database(NodeConfig config) {
+    static MetadataConfig database(NodeConfig config) {
         NodeConfig.Metadata metadata = config.metadata().orElseThrow();
         return new MetadataConfig(metadata.jdbcUrl(), metadata.user(), metadata.password());
-    }
-
-    private static String diskKey(NodeConfig config) {
-        return "hosts.disk." + config.clusterName() + "." + diskId(config);
-    }
-
-    private static String diskId(NodeConfig config) {
-        return config.members().get(config.node() - 1).diskId();
     }
 }

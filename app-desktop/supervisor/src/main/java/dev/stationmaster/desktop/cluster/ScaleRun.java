@@ -2,20 +2,18 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.desktop.cluster.ScaleIntent.Phase;
 import dev.stationmaster.engine.boot.ClusterStorage;
-import dev.stationmaster.engine.contract.MovesReply;
 import dev.stationmaster.engine.contract.ScaleReply;
 import dev.stationmaster.engine.contract.ScaleRequest;
 import dev.stationmaster.engine.contract.ScaleStatus;
-import dev.stationmaster.engine.contract.StationError;
-import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.contract.ScaleProgress;
+import dev.stationmaster.gateway.scaling.ReplicaRaise;
+import dev.stationmaster.gateway.scaling.ScaleClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -32,6 +30,7 @@ final class ScaleRun {
     private final SupervisedNodes nodes;
     private final Scaler.NodeControl control;
     private final ScaleClient client;
+    private final ReplicaRaise raise;
     private final Runnable onFinished;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Thread thread = Thread.ofPlatform().daemon().name("scale").unstarted(this::run);
@@ -40,7 +39,6 @@ final class ScaleRun {
     // Confined to the thread.
     private ScaleIntent intent;
     private boolean launched;
-    private boolean raised;
     private boolean finished;
 
     ScaleRun(
@@ -53,6 +51,7 @@ final class ScaleRun {
         this.nodes = nodes;
         this.control = control;
         this.client = client;
+        this.raise = new ReplicaRaise(client);
         this.onFinished = onFinished;
         this.progress = starting(intent);
     }
@@ -127,7 +126,7 @@ final class ScaleRun {
         if (!reply.code().isEmpty()) {
             retry(reply.error());
         } else if (!status.phase().equals(ScaleStatus.STABLE) || status.to() != intent.to()) {
-            report(status.step(), status.steps(), describe(status));
+            report(status.step(), status.steps(), ScaleClient.describe(status));
         } else if (intent.to() < intent.from()) {
             report(progress.steps(), progress.steps(), "Stopping the removed nodes");
             changingNodes().forEach(control::stop);
@@ -135,13 +134,6 @@ final class ScaleRun {
         } else {
             afterMembership();
         }
-    }
-
-    private static String describe(ScaleStatus status) {
-        String phase = status.phase().replace('-', ' ');
-        return status.detail().isEmpty()
-                ? phase.substring(0, 1).toUpperCase(Locale.ROOT) + phase.substring(1)
-                : status.detail();
     }
 
     private List<ScaleRequest.Node> joiningNodes() {
@@ -174,34 +166,10 @@ final class ScaleRun {
     }
 
     private void raiseReplicas() {
-        if (!raised) {
-            report(0, 0, "Raising stations and streams to 3 replicas");
-            client.singleReplicaStations().forEach(this::raise);
-            raised = true;
+        if (progress.steps() > 0) {
+            report(0, 0, ReplicaRaise.DESCRIPTION);
         }
-        MovesReply reply = client.moves();
-        if (!reply.error().isEmpty()) {
-            retry(reply.error());
-        } else if (reply.moves().isEmpty()) {
-            enter(null);
-        } else {
-            int left = reply.moves().size();
-            report(
-                    0,
-                    0,
-                    "Raising stations and streams to 3 replicas: " + left + (left == 1 ? " partition" : " partitions")
-                            + " left");
-        }
-    }
-
-    private void raise(StationsReply.Station station) {
-        MovesReply reply = client.changeReplicas(station.name(), ScalePlanner.RAISED_REPLICAS);
-        if (StationError.of(reply.code()) == StationError.UNAVAILABLE) {
-            throw ClusterException.failed(Scaler.CODE, reply.error());
-        }
-        if (!reply.error().isEmpty()) {
-            LOG.warn("Failed to raise station {} to 3 replicas: {}", station.name(), reply.error());
-        }
+        raise.proceed().ifPresentOrElse(detail -> report(0, 0, detail), () -> enter(null));
     }
 
     /// The nodes that join or leave.

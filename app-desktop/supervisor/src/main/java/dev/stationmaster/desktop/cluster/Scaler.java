@@ -3,6 +3,8 @@ package dev.stationmaster.desktop.cluster;
 import dev.stationmaster.gateway.contract.ScaleChange;
 import dev.stationmaster.gateway.contract.ScalePlan;
 import dev.stationmaster.gateway.contract.ScaleProgress;
+import dev.stationmaster.gateway.scaling.ScaleClient;
+import dev.stationmaster.gateway.scaling.ScalePlanner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Accepts requests to change the number of nodes, records them durably, and has a [ScaleRun] carry them out.
 /// Thread-safe; calls block, except [#progress].
 final class Scaler {
-    static final String CODE = "SM-SCALE";
+    static final String CODE = ScaleClient.CODE;
 
     /// The node processes.
     interface NodeControl {
@@ -45,6 +47,17 @@ final class Scaler {
         this.busy = busy;
     }
 
+    /// Its requests go to node 1, which never leaves.
+    static ScaleClient clientOf(ClusterPlan plan) {
+        Secrets secrets = plan.secrets();
+        return new ScaleClient((subject, body) -> new BrokerProbe(
+                        plan.reachableHost(),
+                        plan.ports().of(PortKey.CLIENT, 1),
+                        plan.tls().map(files -> files.ofOwnClients().clientContext()),
+                        ScaleClient.TIMEOUT)
+                .request(secrets.internalUser(), secrets.internalPassword(), subject, body));
+    }
+
     /// Continues a change that an earlier supervisor did not finish.
     void maybeResume() {
         lock.lock();
@@ -60,16 +73,13 @@ final class Scaler {
 
     /// Returns when the change is recorded; it continues in the background.
     ///
-    /// @throws ClusterException if it is refused; nothing has changed then
+    /// @throws ClusterException or [Refusal] if it is refused; nothing has changed then
     ScalePlan scale(ScaleChange change) {
         int to = change.nodes();
         boolean raise = Boolean.TRUE.equals(change.raiseReplicas());
-        if (to != 1 && to != 3 && to != 5) {
-            throw ClusterException.wrongUsage("the number of nodes must be 1, 3 or 5, got " + to);
-        }
-        if (raise && to == 1) {
-            throw ClusterException.wrongUsage("raising stations to 3 replicas requires 3 or 5 nodes, got 1");
-        }
+        ScalePlanner.problem(change).ifPresent(problem -> {
+            throw ClusterException.wrongUsage(problem);
+        });
         lock.lock();
         try {
             Optional<ScaleIntent> unfinished = intent();

@@ -6,6 +6,7 @@ import dev.stationmaster.metadata.MetadataStores;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,16 +18,23 @@ final class SharedDatabase {
 
     private SharedDatabase() {}
 
-    /// Migrates the database, and then runs `work` on it.
+    /// Migrates the database, and then returns the result of `work` on it.
     ///
     /// @throws ClusterException if the database is unavailable or has a newer schema
-    static void use(MetadataConfig connection, Consumer<MetadataStores> work) {
+    static <T> T call(MetadataConfig connection, Function<MetadataStores, T> work) {
         try (MetadataStores stores = MetadataStores.connect(connection)) {
             migrate(stores, connection);
-            work.accept(stores);
+            return work.apply(stores);
         } catch (MetadataException cause) {
             throw ClusterException.failed(cause.code(), String.valueOf(cause.getMessage()));
         }
+    }
+
+    static void use(MetadataConfig connection, Consumer<MetadataStores> work) {
+        var _ = call(connection, stores -> {
+            work.accept(stores);
+            return true;
+        });
     }
 
     /// Flyway locks each migration, but fails if another process is just creating its history table.

@@ -199,7 +199,7 @@ public final class Supervisor {
                 supervisedGateway(nodes, releases, control.path()),
                 releases,
                 new NodeReplacement(nodes::plan, disks, nodeProcesses),
-                requests.newScaler(nodes, nodeProcesses, ScaleClient.of(plan)));
+                requests.newScaler(nodes, nodeProcesses, Scaler.clientOf(plan)));
     }
 
     /// One unwritable node directory must not keep the others from starting.

@@ -2,14 +2,14 @@ package dev.stationmaster.desktop.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.NodeConfigFile;
-import dev.stationmaster.engine.boot.ClusterStorage;
+import dev.stationmaster.engine.contract.CertificateExpiry;
 import dev.stationmaster.engine.contract.PemFiles;
+import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.engine.tls.PeerTls;
-import dev.stationmaster.metadata.MetadataStores;
-import dev.stationmaster.metadata.SettingsStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,41 +104,111 @@ class HostFilesTest {
     }
 
     @Test
-    void aDiskIdIsFormattedOnceAndAReplacementGetsANewOne() {
-        SettingsStore settings = MetadataStores.inMemory().settings();
-        NodeConfig founder = node(3).config().in(scratch.resolve("first"));
-        assertThat(NodeService.needsFormat(founder, false)).isTrue();
-        NodeService.format(founder, false, settings);
-        assertThat(NodeService.needsFormat(founder, false)).isFalse();
-        Path empty = scratch.resolve("second");
-        assertThatThrownBy(() -> NodeService.format(founder.in(empty), false, settings))
-                .hasMessageContaining("stationmaster hosts replace 3");
-        assertThat(empty).doesNotExist();
+    void addedNodesHaveTheSharedNamesAndSettingsAndCanBeRemovedAgain() throws Exception {
+        new HostFiles(scratch).create(PLAN, Instant.now());
+        Path first = scratch.resolve("node-1/node.json");
+        Path gateway = scratch.resolve("gateway-1/gateway.json");
+        Files.writeString(first, Files.readString(first).replace("8388608", "4096"));
+        String gatewayBefore = Files.readString(gateway);
+        HostChanges changes = new HostChanges(scratch);
 
-        new HostFiles(root).replace(3);
+        assertThatThrownBy(() -> changes.addNodes(List.of("d.example"), Instant.now()))
+                .hasMessage("the files are for 3 nodes, and --nodes adds 1, but a cluster has 1, 3 or 5");
+        assertThatThrownBy(() -> changes.addNodes(List.of("d.example", "A.example"), Instant.now()))
+                .hasMessageContaining("a.example, which has node 1");
+        changes.addNodes(List.of("d.example", "e.example"), Instant.now());
 
-        assertThat(node(3).replacement()).isTrue();
-        NodeConfig replacement = node(3).config().in(empty);
-        NodeService.format(replacement, true, settings);
-        assertThat(NodeService.needsFormat(replacement, true)).isFalse();
-        assertThat(ClusterStorage.diskId(empty)).isNotEqualTo(ClusterStorage.diskId(founder.directory()));
-        assertThatThrownBy(() -> NodeService.format(replacement.in(scratch.resolve("third")), true, settings))
-                .hasMessageContaining("has run before");
+        NodeConfig fifth = NodeService.read(scratch.resolve("node-5/node.json")).config();
+        assertThat(fifth.members())
+                .hasSize(5)
+                .isEqualTo(NodeService.read(first).config().members());
+        assertThat(fifth.maxPayload()).isEqualTo(4096);
+        assertThat(PeerTls.of(fifth)).isPresent();
+        assertThat(PemFiles.certificates(scratch.resolve("node-5/host.pem"))[0].getSubjectAlternativeNames().stream()
+                        .map(name -> String.valueOf(name.get(1))))
+                .containsExactly("e.example", "all.example", "urn:stationmaster:node:5");
+        assertThat(gateway).content().contains("nats://e.example:6666", "e.example:8222");
+
+        changes.keepNodes(3);
+
+        assertThat(scratch.resolve("node-4")).doesNotExist();
+        assertThat(NodeService.read(first).config().members()).hasSize(3);
+        assertThat(gateway).hasContent(gatewayBefore);
     }
 
     @Test
-    void aDiskThatWasFormattedElsewhereIsNotFormattedAgain() throws IOException {
-        SettingsStore settings = MetadataStores.inMemory().settings();
-        NodeConfig owner = node(1).config().in(scratch.resolve("existing"));
-        ClusterStorage.format(owner.directory(), owner.members().getFirst().diskId());
-        NodeConfig other = node(2).config();
+    void hostsOfTwoSuccessiveStepsOfARotationTrustEachOther() throws Exception {
+        new HostFiles(scratch).create(PLAN, Instant.now());
+        HostCertificates certificates = new HostCertificates(scratch);
+        assertThatThrownBy(() -> certificates.issueFromNext(Instant.now())).hasMessageContaining("rotate-ca trust");
 
-        NodeService.recordExistingDisk(owner, settings);
-        NodeService.recordExistingDisk(other.in(owner.directory()), settings);
+        HostTrust original = HostTrust.read(scratch);
+        certificates.trustNext(Instant.now());
+        certificates.trustNext(Instant.now());
+        HostTrust trusting = HostTrust.read(scratch);
+        assertThatThrownBy(certificates::retirePrevious).hasMessageContaining("rotate-ca issue");
+        certificates.issueFromNext(Instant.now());
+        HostTrust issued = HostTrust.read(scratch);
+        assertThatThrownBy(() -> certificates.trustNext(Instant.now())).hasMessageContaining("rotate-ca retire");
+        certificates.retirePrevious();
+        HostTrust retired = HostTrust.read(scratch);
 
-        assertThatThrownBy(() -> NodeService.format(owner.in(scratch.resolve("empty")), false, settings))
-                .hasMessageContaining("has run before");
-        NodeService.format(other.in(scratch.resolve("new")), false, settings);
+        List<HostTrust> steps = List.of(original, trusting, issued, retired);
+        for (int step = 1; step < steps.size(); step++) {
+            assertThat(steps.get(step).accepts(steps.get(step - 1))).isTrue();
+            assertThat(steps.get(step - 1).accepts(steps.get(step))).isTrue();
+        }
+        assertThat(retired.accepts(original)).isFalse();
+        assertThat(scratch.resolve("clients/ca.pem")).hasSameTextualContentAs(scratch.resolve("ca/ca.pem"));
+        assertThat(PeerTls.of(
+                        NodeService.read(scratch.resolve("node-2/node.json")).config()))
+                .isPresent();
+    }
+
+    private record HostTrust(X509Certificate certificate, List<X509Certificate> trusted) {
+        static HostTrust read(Path root) {
+            return new HostTrust(
+                    PemFiles.certificates(root.resolve("node-2/host.pem"))[0],
+                    List.of(PemFiles.certificates(root.resolve("node-2/ca.pem"))));
+        }
+
+        boolean accepts(HostTrust peer) {
+            return trusted.stream()
+                    .anyMatch(ca -> catchThrowable(() -> peer.certificate.verify(ca.getPublicKey())) == null);
+        }
+    }
+
+    @Test
+    void anExpiryIsReported30DaysAheadAndFollowsARenewal() {
+        Instant now = Instant.now();
+        HostFiles files = new HostFiles(scratch);
+        files.create(PLAN, now.minus(Duration.ofDays(780)));
+        Supplier<Optional<CertificateExpiry>> expiry = CertificateExpiry.watch(
+                List.of(new TlsFiles("host.pem", "host.pem", "ca.pem").resolvedIn(scratch.resolve("node-1"))));
+
+        CertificateExpiry soon = expiry.get().orElseThrow();
+        assertThat(soon.problem(now.minus(Duration.ofDays(11)))).isEmpty();
+        assertThat(soon.problem(now)).get().asString().matches("its certificate expires at \\S+; renew it");
+        assertThat(soon.problem(now.plus(Duration.ofDays(21)))).get().asString().contains("expired at");
+
+        files.renew(now);
+        assertThat(expiry.get().orElseThrow().problem(now)).isEmpty();
+
+        Instant late = now.plus(Duration.ofDays(2800));
+        files.renew(late);
+        assertThat(expiry.get().orElseThrow().problem(late.plus(Duration.ofDays(50))))
+                .get()
+                .asString()
+                .endsWith("replace the CA");
+        assertThat(CertificateExpiry.watch(List.of()).get()).isEmpty();
+    }
+
+    @Test
+    void aFieldCanComeFromTheEnvironment() throws IOException {
+        Path file = edit("node-1/node.json", "\"hidden\"", "{\"env\": \"PATH\"}");
+
+        assertThat(NodeService.read(file).config().metadata().orElseThrow().password())
+                .isEqualTo(System.getenv("PATH"));
     }
 
     @ParameterizedTest
@@ -151,6 +222,8 @@ class HostFilesTest {
             "serverName" : [^,]*,  | ``                   | serverName is missing
             "node" : 1,            | "node":1,"node":2,   | a field is repeated at line 2
             "hidden"               | hidden               | the file is not valid JSON at line
+            "hidden"               | {"env": "SM_UNSET"}  | metadata.password refers to the environment variable SM_UNSET
+            "node" : 1,            | "node":1,"recovery":-1, | recovery must be 0 or more, but is -1
             "192.0.2.2"            | "192.0.2.2:6222"     | members[1].host must be a host name or an IP address
             "192.0.2.2"            | "a.example"          | lists the address a.example:6222 twice
             """)
@@ -165,6 +238,7 @@ class HostFilesTest {
     @CsvSource(delimiter = '|', textBlock = """
             "api" : 9000   | "api": 90000  | ports.api is 90000
             "monitors"     | "monitor"     | unknown field monitor
+            "monitors"     | "rootPassword": "long enough", "monitors" | exactly one of rootPasswordHash and rootPassword
             nats://a       | http://a      | each of brokers must be nats://host:port
             """)
     void aMistakeInAGatewaysFileIsNamed(String pattern, String replacement, String message) throws IOException {

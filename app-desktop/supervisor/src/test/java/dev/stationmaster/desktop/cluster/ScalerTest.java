@@ -22,6 +22,8 @@ import dev.stationmaster.gateway.contract.ScaleChange;
 import dev.stationmaster.gateway.contract.ScalePlan;
 import dev.stationmaster.gateway.contract.ScaleProgress;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
+import dev.stationmaster.gateway.scaling.ScaleClient;
+import dev.stationmaster.gateway.scaling.ScalePlanner;
 import dev.stationmaster.metadata.MetadataConfig;
 import java.io.IOException;
 import java.nio.file.Files;

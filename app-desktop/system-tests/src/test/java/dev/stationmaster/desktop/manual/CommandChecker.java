@@ -54,7 +54,7 @@ final class CommandChecker {
                 if (command.findOption(argument.replaceAll("=.*", "")) == null) {
                     return Optional.of(text + ": unknown option " + argument);
                 }
-            } else if (!command.subcommands().isEmpty() && argument.matches("[a-z]+")) {
+            } else if (!command.subcommands().isEmpty() && argument.matches("[a-z]+(-[a-z]+)*")) {
                 CommandLine subcommand = command.subcommands().get(argument);
                 if (subcommand == null) {
                     return Optional.of(text + ": unknown subcommand " + argument);

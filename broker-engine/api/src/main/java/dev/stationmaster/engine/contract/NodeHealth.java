@@ -11,17 +11,19 @@ import org.jspecify.annotations.Nullable;
 /// @param problems the most severe first; empty when the node is healthy
 /// @param replicas one for each Raft group that the node is a member of
 /// @param clock null from a node of an earlier release
+/// @param certificate null without TLS, and from a node of an earlier release
 public record NodeHealth(
         List<Finding> problems,
         List<Replica> replicas,
-        @Nullable ClockOffsets clock) {
+        @Nullable ClockOffsets clock,
+        @Nullable CertificateExpiry certificate) {
     public NodeHealth {
         problems = List.copyOf(problems);
         replicas = List.copyOf(replicas);
     }
 
     public NodeHealth(List<Finding> problems, List<Replica> replicas) {
-        this(problems, replicas, null);
+        this(problems, replicas, null, null);
     }
 
     /// Differences from the clock that a majority of the nodes agrees on; null while they are unknown.
@@ -50,6 +52,9 @@ public record NodeHealth(
 
         /// No majority agrees with the node's clock, or a Raft group's time is ahead.
         public static final String CLOCK = "clock";
+
+        /// A certificate expires soon, or has expired.
+        public static final String CERTIFICATE = "certificate";
     }
 
     /// One replica. Totals count since the node started.
@@ -122,6 +127,15 @@ public record NodeHealth(
     /// The most severe problem; empty when the node is healthy.
     public Optional<String> reason() {
         return problems.stream().findFirst().map(Finding::text);
+    }
+
+    /// The most severe problem for which `/healthz` fails. A certificate is none: those of all nodes expire together,
+    /// and a load balancer would stop using them all.
+    public Optional<String> failure() {
+        return problems.stream()
+                .filter(problem -> !problem.kind().equals(Finding.CERTIFICATE))
+                .findFirst()
+                .map(Finding::text);
     }
 
     public boolean has(String kind) {

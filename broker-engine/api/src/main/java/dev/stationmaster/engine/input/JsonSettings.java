@@ -6,15 +6,19 @@ import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Reads a JSON file that people edit into a record. Unknown, repeated, missing and mistyped fields are errors that
 /// name the field; a component is optional if it is `@Nullable`. Errors never quote a string, which may be a secret.
+///
+/// In place of a string, a field may have `{"env": "NAME"}`, which stands for the value of that environment variable.
 public final class JsonSettings {
     private static final int BYTES_MAX = 1 << 20;
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -35,8 +39,28 @@ public final class JsonSettings {
                     : "the file is not valid JSON";
             throw new InvalidInputException(problem + position(cause.getLocation()), cause);
         }
+        resolveVariables(tree, System.getenv(), "");
         check(tree, type, "");
         return JSON.treeToValue(tree, type);
+    }
+
+    private static void resolveVariables(JsonNode node, Map<String, String> environment, String prefix) {
+        if (!(node instanceof ObjectNode object)) {
+            return;
+        }
+        for (String name : List.copyOf(object.propertyNames())) {
+            JsonNode value = object.get(name);
+            if (value.size() != 1 || !value.path("env").isString()) {
+                resolveVariables(value, environment, prefix + name + ".");
+                continue;
+            }
+            String variable = value.get("env").asString();
+            if (!environment.containsKey(variable)) {
+                throw new InvalidInputException(
+                        prefix + name + " refers to the environment variable " + variable + ", which is not set");
+            }
+            object.put(name, environment.get(variable));
+        }
     }
 
     private static String position(@Nullable TokenStreamLocation at) {

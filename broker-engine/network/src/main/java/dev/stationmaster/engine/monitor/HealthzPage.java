@@ -12,7 +12,11 @@ import tools.jackson.databind.node.ObjectNode;
 final class HealthzPage implements Page {
     private static final String NOT_ACCEPTING = "not yet accepting client connections";
 
+    /// A replica under load is always a few entries behind.
+    private static final long CAUGHT_UP_LAG_MAX = 64;
+
     private final MonitorSources sources;
+    private volatile boolean hasCaughtUp;
 
     HealthzPage(MonitorSources sources) {
         this.sources = sources;
@@ -85,15 +89,39 @@ final class HealthzPage implements Page {
         if (query.flag("js-enabled-only") || query.flag("js-enabled") || query.flag("js-server-only")) {
             return Optional.empty();
         }
+        if (query.flag("caught-up")) {
+            return checkCaughtUp();
+        }
         NodeReport report = sources.report();
         if (query.flag("js-meta-only")) {
             return unavailable(report.metaProblem());
         }
         String account = sources.accounts().resolve(query.text("account"));
         return account.isEmpty()
-                ? unavailable(health.map(NodeHealth::reason).orElseGet(report::problem))
+                ? unavailable(health.map(NodeHealth::failure).orElseGet(report::problem))
                 : unavailable(report.metaProblem())
                         .or(() -> report.check(account, query.text("stream"), query.text("consumer")));
+    }
+
+    /// For a readiness probe. It holds back a rolling update until the node has caught up, and then keeps the node in
+    /// service whatever happens to its peers or its disk.
+    private Optional<HealthError> checkCaughtUp() {
+        if (sources.clients().isLameDuck()) {
+            return Optional.of(new HealthError(503, "CONNECTION", "no longer accepting client connections"));
+        }
+        if (hasCaughtUp) {
+            return Optional.empty();
+        }
+        Optional<String> behind = sources.report().health().stream()
+                .flatMap(health -> health.replicas().stream())
+                .filter(replica -> !replica.inSync() || replica.lag() == null || replica.lag() > CAUGHT_UP_LAG_MAX)
+                .findFirst()
+                .map(replica ->
+                        "its replica of group " + replica.group() + " has not caught up since the node started");
+        if (behind.isEmpty()) {
+            hasCaughtUp = true;
+        }
+        return unavailable(behind);
     }
 
     private static Optional<HealthError> unavailable(Optional<String> problem) {

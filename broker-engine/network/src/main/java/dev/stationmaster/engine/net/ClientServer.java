@@ -160,6 +160,10 @@ public final class ClientServer implements AutoCloseable {
         }
     }
 
+    public boolean isLameDuck() {
+        return addresses.lameDuck();
+    }
+
     /// Accepts nobody more and asks clients to go elsewhere; after `grace` they are ended one by one, the last before
     /// `duration` is over. Returns at once.
     public void lameDuck(Duration grace, Duration duration) {

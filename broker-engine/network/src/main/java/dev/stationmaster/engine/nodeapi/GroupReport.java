@@ -106,7 +106,7 @@ public final class GroupReport implements NodeReport {
 
     @Override
     public Optional<String> problem() {
-        return health.assess().reason();
+        return health.assess().failure();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.nodeapi;
 
+import dev.stationmaster.engine.contract.CertificateExpiry;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.contract.NodeHealth.Finding;
 import dev.stationmaster.engine.contract.NodeHealth.Replica;
@@ -11,6 +12,7 @@ import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogProblem;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.time.Ticker;
+import dev.stationmaster.engine.time.WallClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,11 +47,13 @@ public final class HealthMonitor {
             Replica.BEHIND,
             Finding.CLOCK,
             Finding.METADATA,
-            Finding.WORKER);
+            Finding.WORKER,
+            Finding.CERTIFICATE);
 
     private final int node;
     private final GroupHost groups;
     private final Supplier<Stream<Finding>> otherProblems;
+    private final Supplier<Optional<CertificateExpiry>> certificate;
     private final Ticker ticker;
 
     /// Guarded by `this`.
@@ -57,6 +61,17 @@ public final class HealthMonitor {
 
     /// @param otherProblems those that concern neither a replica nor the disk
     public HealthMonitor(int node, GroupHost groups, Supplier<Stream<Finding>> otherProblems, Ticker ticker) {
+        this(node, groups, otherProblems, Optional::empty, ticker);
+    }
+
+    /// For a node that may use TLS.
+    public HealthMonitor(
+            int node,
+            GroupHost groups,
+            Supplier<Stream<Finding>> otherProblems,
+            Supplier<Optional<CertificateExpiry>> certificate,
+            Ticker ticker) {
+        this.certificate = certificate;
         this.node = node;
         this.groups = groups;
         this.otherProblems = otherProblems;
@@ -87,8 +102,11 @@ public final class HealthMonitor {
         ClockHealth clock = groups.clockHealth();
         problems.addAll(clock.problems());
         otherProblems.get().forEach(problems::add);
+        Optional<CertificateExpiry> expiry = certificate.get();
+        expiry.flatMap(known -> known.problem(WallClock.system().now()))
+                .ifPresent(text -> problems.add(new Finding(Finding.CERTIFICATE, text)));
         problems.sort(Comparator.comparingInt(problem -> SEVERITY.indexOf(problem.kind())));
-        return new NodeHealth(problems, replicas, clock.offsets());
+        return new NodeHealth(problems, replicas, clock.offsets(), expiry.orElse(null));
     }
 
     /// What is wrong with this node's replica of one group; empty when it is in sync.

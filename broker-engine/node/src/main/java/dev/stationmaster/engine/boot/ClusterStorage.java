@@ -63,8 +63,19 @@ public final class ClusterStorage {
                 .toList();
     }
 
+    private ClusterStorage(NodeConfig config, Topology topology) {
+        this.topology = topology;
+        this.layout = topology.layout();
+        this.nodes = List.of(new NodeDirectory(config, () -> topology));
+    }
+
+    /// The directory of a node without a supervisor, whose peers are on other machines.
+    public static ClusterStorage ofOneNode(NodeConfig config, Topology topology) {
+        return new ClusterStorage(config, topology);
+    }
+
     /// Empty if the directory does not record the size of this cluster.
-    private static Optional<Topology> storedTopology(NodeConfig config) {
+    public static Optional<Topology> storedTopology(NodeConfig config) {
         try {
             return TopologyFile.read(config.directory())
                     .filter(stored -> stored.phase() != ScalePhase.WAITING)
@@ -85,6 +96,20 @@ public final class ClusterStorage {
     /// Formats the directory of a founding member, which creates its Raft state at its first start.
     public static void format(Path directory, String diskId) throws IOException {
         DiskIdentity.write(directory, diskId, false);
+    }
+
+    /// Formats the directory of a founding member, whatever members its configuration lists.
+    public void formatFounder(int node) throws IOException {
+        NodeDirectory directory = node(node);
+        TopologyFile.write(directory.root(), topology);
+        format(directory.root(), directory.diskId());
+    }
+
+    /// Formats the directory of a node that is not a member, and deletes the replicas that it had before its removal.
+    public void formatNonMember(int node) throws IOException {
+        NodeDirectory directory = node(node);
+        directory.deleteDroppedGroups();
+        formatJoining(directory.root(), directory.diskId());
     }
 
     /// The ID that the directory was formatted with; `""` if it has none.
@@ -180,6 +205,6 @@ public final class ClusterStorage {
     }
 
     NodeDirectory node(int node) {
-        return nodes.get(node - 1);
+        return nodes.stream().filter(each -> each.node() == node).findFirst().orElseThrow();
     }
 }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// The directory of one node of a cluster, with the state of each group that the node is a member of.
 final class NodeDirectory {
     /// Those of a cluster of any size.
-    private static final List<GroupId> ALL_GROUPS = new GroupLayout(List.of(1, 2, 3, 4, 5)).groups();
+    static final List<GroupId> ALL_GROUPS = new GroupLayout(List.of(1, 2, 3, 4, 5)).groups();
 
     private final NodeConfig config;
     private final Path root;
@@ -201,7 +201,7 @@ final class NodeDirectory {
     String remedy() {
         if (config.network().peerTls().isPresent()) {
             return config.members().size() == 1
-                    ? "create a new cluster and restore a backup"
+                    ? "create a new cluster and restore a backup, or run `stationmaster hosts recover`"
                     : "run `stationmaster hosts replace " + config.node() + "`";
         }
         return config.members().size() == 1

@@ -1,21 +1,25 @@
 package dev.stationmaster.engine.boot;
 
+import dev.stationmaster.engine.group.GroupLayout;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogReplica.Position;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// Recovers a stopped cluster in which groups have lost their quorum. Each group continues from one replica, as its
 /// only member; the other members start empty and are added like replaced nodes. All nodes get new disk ids, so no
 /// earlier disk can take part again. Nothing is deleted.
 public final class QuorumRecovery {
-    private static final Comparator<Replica> MOST_RECENT = Comparator.comparing(Replica::isCurrentDisk)
-            .thenComparingLong(replica -> replica.last().term())
-            .thenComparingLong(replica -> replica.last().index());
+    private static final Comparator<Replica> MOST_RECENT = Comparator.comparing(Replica::currentDisk)
+            .thenComparingLong(Replica::term)
+            .thenComparingLong(Replica::index);
 
     private final List<GroupPlan> groups;
     private final List<Integer> nodesWithoutSingleReplicas;
@@ -32,8 +36,24 @@ public final class QuorumRecovery {
         }
     }
 
-    /// @param isCurrentDisk false if the directory has another disk id than the recorded one
-    private record Replica(int node, Position last, boolean isCurrentDisk, boolean isIntact) {}
+    /// The last position of a replica.
+    ///
+    /// @param currentDisk false if the directory has another disk id than the recorded one
+    /// @param intact whether it has all that it acknowledged
+    public record Replica(long term, long index, boolean currentDisk, boolean intact) {}
+
+    /// What one node still has. Nodes without a supervisor exchange it as JSON.
+    ///
+    /// @param replicas the usable ones, by the name of their group
+    public record Survey(int node, Map<String, Replica> replicas, boolean singleReplicasLost) {
+        /// The same for a disk that an earlier recovery has superseded.
+        public Survey superseded() {
+            Map<String, Replica> outdated = new TreeMap<>();
+            replicas.forEach(
+                    (group, replica) -> outdated.put(group, new Replica(replica.term, replica.index, false, false)));
+            return new Survey(node, outdated, singleReplicasLost);
+        }
+    }
 
     private QuorumRecovery(List<GroupPlan> groups, List<Integer> nodesWithoutSingleReplicas) {
         this.groups = groups;
@@ -44,15 +64,45 @@ public final class QuorumRecovery {
     ///
     /// @param preferred the source of groups that lost their quorum, where it has data; 0 for the most recent
     public static QuorumRecovery plan(ClusterStorage storage, int preferred) {
-        List<GroupPlan> groups = storage.layout().groups().stream()
-                .filter(group -> !group.name().startsWith("r1-"))
-                .map(group -> plan(storage, group, preferred))
+        return plan(
+                storage.layout(),
+                storage.nodes().stream()
+                        .map(node -> survey(storage, node.node()))
+                        .toList(),
+                preferred);
+    }
+
+    /// The same from the surveys of all nodes. Equal arguments give equal plans.
+    public static QuorumRecovery plan(GroupLayout layout, List<Survey> surveys, int preferred) {
+        List<GroupPlan> groups = layout.groups().stream()
+                .filter(QuorumRecovery::isReplicated)
+                .map(group -> plan(layout, surveys, group, preferred))
                 .toList();
-        List<Integer> emptied = storage.nodes().stream()
-                .filter(node -> node.holdsOwnGroup() && !node.hasOwnGroup())
-                .map(NodeDirectory::node)
+        List<Integer> emptied = surveys.stream()
+                .filter(Survey::singleReplicasLost)
+                .map(Survey::node)
+                .filter(node -> layout.groupsOf(node).stream().anyMatch(group -> !isReplicated(group)))
                 .toList();
         return new QuorumRecovery(groups, emptied);
+    }
+
+    /// Reads the Raft logs of one node.
+    public static Survey survey(ClusterStorage storage, int number) {
+        NodeDirectory node = storage.node(number);
+        Map<String, Replica> replicas = new TreeMap<>();
+        NodeDirectory.ALL_GROUPS.stream()
+                .filter(QuorumRecovery::isReplicated)
+                .forEach(group -> read(node, group).ifPresent(replica -> replicas.put(group.name(), replica)));
+        // A replacement that found no quorum has created the directory of its own group, but never joined.
+        boolean neverJoined = !replicas.containsKey(GroupId.META.name())
+                && node.checkpoint(node.ownGroup()).orElse(Position.NONE).index() < 0
+                && node.raft(GroupId.META).exist()
+                && !node.raft(GroupId.META).isVoter();
+        return new Survey(number, replicas, !node.hasOwnGroup() || neverJoined);
+    }
+
+    private static boolean isReplicated(GroupId group) {
+        return !group.name().startsWith("r1-");
     }
 
     /// The meta group first.
@@ -102,24 +152,27 @@ public final class QuorumRecovery {
         }
     }
 
-    private static GroupPlan plan(ClusterStorage storage, GroupId group, int preferred) {
-        List<Integer> members = storage.layout().replicas(group).holders().stream()
-                .filter(node -> node <= storage.nodes().size())
-                .toList();
-        List<Replica> replicas = members.stream()
-                .flatMap(member -> read(storage.node(member), group).stream())
-                .toList();
-        int intact = (int) replicas.stream().filter(Replica::isIntact).count();
-        Optional<Replica> source = replicas.stream()
-                .filter(replica -> replica.node() == preferred && intact <= members.size() / 2)
+    private static GroupPlan plan(GroupLayout layout, List<Survey> surveys, GroupId group, int preferred) {
+        List<Integer> members = new ArrayList<>();
+        Map<Integer, Replica> replicas = new TreeMap<>();
+        for (Survey survey : surveys) {
+            if (layout.replicas(group).holders().contains(survey.node())) {
+                members.add(survey.node());
+                Optional.ofNullable(survey.replicas().get(group.name()))
+                        .ifPresent(replica -> replicas.put(survey.node(), replica));
+            }
+        }
+        int intact = (int) replicas.values().stream().filter(Replica::intact).count();
+        Optional<Map.Entry<Integer, Replica>> source = replicas.entrySet().stream()
+                .filter(replica -> replica.getKey() == preferred && intact <= members.size() / 2)
                 .findFirst()
-                .or(() -> replicas.stream().max(MOST_RECENT));
+                .or(() -> replicas.entrySet().stream().max(Map.Entry.comparingByValue(MOST_RECENT)));
         return new GroupPlan(
                 group.name(),
-                members,
+                List.copyOf(members),
                 intact,
-                source.map(Replica::node).orElse(0),
-                source.map(replica -> replica.last().index()).orElse(-1L));
+                source.map(Map.Entry::getKey).orElse(0),
+                source.map(replica -> replica.getValue().index()).orElse(-1L));
     }
 
     /// Empty if the node has nothing usable of the group.
@@ -136,8 +189,9 @@ public final class QuorumRecovery {
                             && last.isPresent()
                             && node.raft(group).isVoter()
                             && node.raft(group).isComplete(checkpoint);
-                    return new Replica(node.node(), last.orElse(checkpoint), isRecorded || diskId.isEmpty(), intact);
+                    Position position = last.orElse(checkpoint);
+                    return new Replica(position.term(), position.index(), isRecorded || diskId.isEmpty(), intact);
                 })
-                .filter(replica -> replica.last().index() >= 0);
+                .filter(replica -> replica.index() >= 0);
     }
 }

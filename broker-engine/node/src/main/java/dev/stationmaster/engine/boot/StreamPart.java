@@ -6,6 +6,7 @@ import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.auth.SubjectSpaces.Home;
 import dev.stationmaster.engine.backup.RestoreApi;
 import dev.stationmaster.engine.backup.RestoreTargets;
+import dev.stationmaster.engine.contract.CertificateExpiry;
 import dev.stationmaster.engine.contract.NodeHealth.Finding;
 import dev.stationmaster.engine.deadletter.Resend;
 import dev.stationmaster.engine.group.FeatureLevel;
@@ -169,7 +170,8 @@ final class StreamPart {
                 stored == null ? Optional.empty() : Optional.of(new NodeTopology(config, stored, groups(), links));
         this.roster = stores.map(open -> new ClientRoster(open, config.node()));
         this.acks = stores.map(open -> new ResentAcks(directory, open.deadLetters(), open.consumers()));
-        this.health = new HealthMonitor(config.node(), groups(), this::problems, Ticker.system());
+        this.health =
+                new HealthMonitor(config.node(), groups(), this::problems, watchCertificates(config), Ticker.system());
         this.report = new GroupReport(
                 config,
                 new GroupReport.JetStreamSettings(terms.domain(), terms.room()),
@@ -189,6 +191,13 @@ final class StreamPart {
                 groups(),
                 (command, handler) -> groups().proposeRaw(GroupId.META, command, handler));
         this.cleanup = new ReplacementCleanup(new NodeDirectory(config), recreation, groups());
+    }
+
+    private static Supplier<Optional<CertificateExpiry>> watchCertificates(NodeConfig config) {
+        return CertificateExpiry.watch(
+                Stream.of(config.network().peerTls(), config.tls().map(NodeConfig.Tls::files))
+                        .flatMap(Optional::stream)
+                        .toList());
     }
 
     NodeGroups groups() {

@@ -92,8 +92,8 @@ public final class ScaleControls implements ClusterPageExtension {
     }
 
     private static String refusal(ScaleView cluster) {
-        if (!cluster.supervised()) {
-            return t("scale.unsupervised");
+        if (cluster.nodes() == 0) {
+            return t("scale.unsupported");
         }
         return cluster.scaling() == null ? "" : t("scale.busy");
     }

@@ -1,20 +1,23 @@
-package dev.stationmaster.desktop.cluster;
+package dev.stationmaster.gateway.scaling;
 
 import dev.stationmaster.engine.contract.ScaleReply;
 import dev.stationmaster.engine.contract.ScaleRequest;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.contract.StoredKind;
 import dev.stationmaster.engine.contract.StreamMove;
+import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.contract.ScaleChange;
 import dev.stationmaster.gateway.contract.ScalePlan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Computes what a change of the number of nodes would move.
-final class ScalePlanner {
+public final class ScalePlanner {
     static final int RAISED_REPLICAS = 3;
 
     /// Keeps the plan below the size limit of a response on the control socket.
@@ -24,11 +27,22 @@ final class ScalePlanner {
 
     private ScalePlanner() {}
 
-    /// @throws ClusterException if the nodes would refuse the change
-    static ScalePlan plan(ScaleClient client, int from, int to, boolean raiseReplicas) {
+    /// Why no cluster can make the change; empty if it is valid.
+    public static Optional<String> problem(ScaleChange change) {
+        int to = change.nodes();
+        if (to != 1 && to != 3 && to != 5) {
+            return Optional.of("the number of nodes must be 1, 3 or 5, got " + to);
+        }
+        return Boolean.TRUE.equals(change.raiseReplicas()) && to == 1
+                ? Optional.of("raising stations to 3 replicas requires 3 or 5 nodes, got 1")
+                : Optional.empty();
+    }
+
+    /// @throws Refusal if the nodes would refuse the change
+    public static ScalePlan plan(ScaleClient client, int from, int to, boolean raiseReplicas) {
         ScaleReply reply = client.scale(new ScaleRequest(to, List.of(), true, true));
         if (!reply.code().isEmpty()) {
-            throw ClusterException.failed(Scaler.CODE, reply.error());
+            throw ScaleClient.refusal(reply.error());
         }
         Map<String, ScalePlan.Move> byName = new TreeMap<>();
         reply.moves().stream()
@@ -48,7 +62,7 @@ final class ScalePlanner {
     }
 
     /// The refusal of a plan that removes nodes and was not confirmed.
-    static ClusterException shrinkRequired(ScalePlan plan) {
+    public static Refusal shrinkRequired(ScalePlan plan) {
         List<ScalePlan.Move> losing =
                 plan.moves().stream().filter(ScalePlan.Move::losesReplicas).toList();
         String names = losing.stream()
@@ -58,10 +72,11 @@ final class ScalePlanner {
         String loss = losing.isEmpty()
                 ? "No station loses replicas"
                 : "These stations lose replicas: " + names + (losing.size() > NAMES_MAX ? " and others" : "");
-        return ClusterException.failed(
+        return new Refusal(
+                Refusal.Kind.REFUSED,
                 "SM-SHRINK-REQUIRED",
                 "scaling from " + plan.from() + " to " + plan.to() + " removes " + (plan.from() - plan.to())
-                        + " nodes and deletes their directories. " + loss
+                        + " nodes and deletes their replicas. " + loss
                         + ". No changes were made. Add --shrink to confirm");
     }
 
