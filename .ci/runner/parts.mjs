@@ -57,6 +57,8 @@ export const PARTS = [
     tools: ["chromium", "faketime", "iproute", "prometheus"],
     needsRoot: true,
   },
+  { name: "hosts", classes: ["HostOperationsTest"], tools: ["iproute"], needsRoot: true },
+  { name: "kubernetes", classes: ["HelmChartTest", "KubernetesTest"], tools: ["iproute", "kubernetes"], needsRoot: true },
   { name: "scaling", classes: ["ScalingUnderLoadTest", "FiveNodeTest", "CrashRoundsTest", "ConsumerRoundsTest", "KeyOrderWorkersTest", "LifecycleTest"], tools: ["cc"] },
   { name: "upgrades", classes: ["UpgradeTest", "StoredDataTest", "StoredBackupTest"], tools: ["cc", "release-1bffbb1f", "release-e08d671d"] },
   { name: "simulation", classes: ["SimulationTest", "KeyOrderSimulationTest", "RatisFaultsTest"] },

@@ -26,15 +26,37 @@ async function retry(attempt) {
   }
 }
 
+async function connect() {
+  const connection = await retry(() =>
+    nats.connect({
+      servers: `${host}:6666`,
+      user: 'root',
+      pass: password,
+      tls: { caFile },
+      maxReconnectAttempts: -1,
+      reconnectTimeWait: 500,
+      timeout: 10_000,
+      pingInterval: 5000,
+    }),
+  );
+  return { connection, manager: await retry(() => connection.jetstreamManager()) };
+}
+
+async function readAll(manager, stream) {
+  const stored = [];
+  const { state } = await retry(() => manager.streams.info(stream));
+  for (let first = 1; first <= state.last_seq; first += BATCH) {
+    const sequences = Array.from({ length: Math.min(BATCH, state.last_seq - first + 1) }, (_, index) => first + index);
+    const messages = await Promise.all(sequences.map((seq) => retry(() => manager.streams.getMessage(stream, { seq }))));
+    stored.push(...messages.map((message) => message.string()));
+  }
+  return stored;
+}
+
+const numbers = (count) => Array.from({ length: count }, (_, number) => String(number));
+
 async function open() {
-  const connection = await nats.connect({
-    servers: `${host}:6666`,
-    user: 'root',
-    pass: password,
-    tls: { caFile },
-    maxReconnectAttempts: -1,
-  });
-  const manager = await retry(() => connection.jetstreamManager());
+  const { connection, manager } = await connect();
   const name = (await retry(() => manager.streams.names().next())).find((stream) => stream.startsWith('orders'));
   const info = () => retry(() => manager.streams.info(name));
   const subject = (await info()).config.subjects[0].replace('>', 'final');
@@ -126,6 +148,62 @@ const commands = {
     const results = await Promise.allSettled(Array.from({ length: BATCH }, (_, number) => publish(`cut-${number}`)));
     await connection.flush();
     return { acknowledged: results.filter((result) => result.status === 'fulfilled').length };
+  },
+
+  // Creates a stream with BATCH messages for each NAME:REPLICAS.
+  async fill() {
+    const { connection, manager } = await connect();
+    const leaders = [];
+    for (const [name, replicas] of rest.map((argument) => argument.split(':'))) {
+      await retry(() => manager.streams.add({ name, subjects: [name], num_replicas: Number(replicas) }));
+      for (const id of numbers(BATCH)) await retry(() => connection.jetstream().publish(name, id, { msgID: id }));
+      leaders.push((await retry(() => manager.streams.info(name))).cluster.leader);
+    }
+    return { leaders };
+  },
+
+  async verify() {
+    const { manager } = await connect();
+    for (const name of rest.map((argument) => argument.split(':')[0])) {
+      assert.deepEqual(await readAll(manager, name), numbers(BATCH), name);
+    }
+    return {};
+  },
+
+  // Publishes and consumes until SIGTERM, with a line for each BATCH that both have passed.
+  async load() {
+    const { connection, manager } = await connect();
+    const client = connection.jetstream();
+    await retry(() => manager.streams.add({ name: 'LOAD', subjects: ['load'], num_replicas: 3, duplicate_window: 600e9 }));
+    await retry(() => manager.consumers.add('LOAD', { durable_name: 'all', ack_policy: 'explicit', ack_wait: 5e9 }));
+    const consumer = await retry(() => client.consumers.get('LOAD', 'all'));
+    const consumed = new Set();
+    let running = true;
+    process.once('SIGTERM', () => (running = false));
+    let sent = 0;
+    let pauseMillis = 0;
+    while (running) {
+      for (const end = sent + BATCH; sent < end; sent++) {
+        const [id, start] = [String(sent), Date.now()];
+        await retry(() => client.publish('load', id, { msgID: id }));
+        pauseMillis = Math.max(pauseMillis, Date.now() - start);
+        await sleep(50);
+      }
+      await retry(async () => {
+        for await (const message of await consumer.fetch({ max_messages: sent - consumed.size, expires: 2000 })) {
+          consumed.add(message.string());
+          message.ack();
+        }
+        assert.equal(consumed.size, sent);
+      });
+      process.stdout.write(`${sent} at ${new Date().toISOString()}\n`);
+    }
+    assert.deepEqual(await readAll(manager, 'LOAD'), numbers(sent));
+    return { verified: sent, pauseMillis };
+  },
+
+  async metrics() {
+    return { text: (await request(`https://${host}:7777/metrics`)).text };
   },
 
   async publish() {

@@ -2,25 +2,16 @@ package dev.stationmaster.desktop.e2e;
 
 import static dev.stationmaster.desktop.e2e.NetworkHosts.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.contentOf;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.stationmaster.desktop.manual.ManualPage;
 import dev.stationmaster.engine.contract.PemFiles;
 import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -31,14 +22,7 @@ import tools.jackson.databind.JsonNode;
 @LongRunOnly
 @StartsProcesses
 @EnabledOnOs(OS.LINUX)
-class DeploymentTest {
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final Pattern SERVICE = Pattern.compile("stationmaster .* --config ([\\w-]+)/.*# on (\\S+)");
-
-    private final Map<String, Process> services = new HashMap<>();
-    private Path root;
-    private NetworkHosts hosts;
-
+class DeploymentTest extends ManualHosts {
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aClusterSetUpFromTheManualSurvivesTheLossOfAHost() throws Exception {
@@ -46,9 +30,10 @@ class DeploymentTest {
         root = Product.newData("deployment");
         try (NetworkHosts network = new NetworkHosts(root)) {
             hosts = network;
-            hosts.create();
+            hosts.create(3);
             startDatabase();
             follow("hosts init");
+            follow("copy_files() {");
             follow("gateway run");
             services.keySet().forEach(this::awaitReady);
             awaitHealthy();
@@ -76,7 +61,7 @@ class DeploymentTest {
         root = Product.newData("up-host");
         try (NetworkHosts network = new NetworkHosts(root)) {
             hosts = network;
-            hosts.create();
+            hosts.create(3);
             startDatabase();
             String up = "stationmaster up --nodes 3 --host 10.77.0.11 --data data --password 'correct horse' --json"
                     + " --postgres 'jdbc:postgresql://db.example/stationmaster?user=stationmaster&password=secret'";
@@ -178,67 +163,6 @@ class DeploymentTest {
         assertThat(result.get("server").asString()).isNotEqualTo("memphis-" + (leader - 1));
     }
 
-    /// Runs the manual's code block that contains `text`: services on their hosts, all else on the operator's machine.
-    private String follow(String text) throws IOException {
-        Map<Boolean, List<String>> lines =
-                block(text).lines().collect(Collectors.partitioningBy(SERVICE.asMatchPredicate()));
-        String output = hosts.run(ADMIN, String.join("\n", lines.get(false))).out();
-        for (String line : lines.get(true)) {
-            Matcher service = SERVICE.matcher(line);
-            assertThat(service.matches()).isTrue();
-            services.put(service.group(1), hosts.start(service.group(2), line, logFile(service.group(1))));
-        }
-        return output;
-    }
-
-    private static String block(String text) throws IOException {
-        return ManualPage.all().stream()
-                .filter(page -> page.name().equals("deployment.md"))
-                .flatMap(page -> page.codeBlocks().stream())
-                .map(block -> block.getLiteral())
-                .filter(code -> code.contains(text))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private void awaitHealthy() {
-        client(ADMIN, "healthy host1.example");
-        client(ADMIN, "healthy host2.example");
-    }
-
-    private void awaitReady(String service) {
-        await().atMost(TIMEOUT)
-                .until(() -> log(service).contains("\"event\":")
-                        || !services.get(service).isAlive());
-        assertThat(log(service)).contains("\"event\":\"ready\"");
-    }
-
-    /// PostgreSQL refuses to run as root, so it gets a user namespace.
-    private void startDatabase() throws IOException {
-        String run = "unshare --map-user=1000 --map-group=1000 '"
-                + Product.root().resolve("target/run/postgres-unpacked/bin") + "'/";
-        hosts.run(ADMIN, """
-                echo secret >password
-                %1$sinitdb --no-sync -D postgres -U stationmaster -E UTF8 --locale=C --pwfile=password
-                echo 'host all all 10.77.0.0/24 scram-sha-256' >postgres/pg_hba.conf
-                echo 'create database stationmaster' | %1$spostgres --single -D postgres postgres
-                """.formatted(run));
-        hosts.start(
-                ADMIN,
-                "exec " + run + "postgres -D postgres -h db.example -k '' -F -c dynamic_shared_memory_type=mmap",
-                logFile("postgres"));
-        await().atMost(TIMEOUT).until(() -> log("postgres").contains("ready to accept connections"));
-    }
-
-    private JsonNode client(String host, String arguments) {
-        String script = "node '%s' '%s' 'correct horse' %s"
-                .formatted(
-                        Product.root().resolve("app-desktop/system-tests/src/test/npm/hosts.cjs"),
-                        hosts.home(ADMIN).resolve("cluster/clients"),
-                        arguments);
-        return hosts.run(host, script).json();
-    }
-
     private int leader() {
         return client(ADMIN, "leader host1.example").get("node").asInt();
     }
@@ -253,23 +177,5 @@ class DeploymentTest {
                         .get("serial")
                         .asString(),
                 16);
-    }
-
-    private static int stop(Process service) throws InterruptedException {
-        service.destroy();
-        assertThat(service.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-        return service.exitValue();
-    }
-
-    private static String host(int node) {
-        return "host" + node + ".example";
-    }
-
-    private Path logFile(String name) {
-        return root.resolve(name + ".log");
-    }
-
-    private String log(String name) {
-        return contentOf(logFile(name).toFile());
     }
 }

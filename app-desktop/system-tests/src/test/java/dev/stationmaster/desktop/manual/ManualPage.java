@@ -39,6 +39,15 @@ public record ManualPage(Path file, Node document) {
         }
     }
 
+    /// The first code block of a page in `docs` that contains the text.
+    public static String codeBlock(String page, String text) {
+        return read(ROOT.resolve("docs").resolve(page)).codeBlocks().stream()
+                .map(FencedCodeBlock::getLiteral)
+                .filter(code -> code.contains(text))
+                .findFirst()
+                .orElseThrow();
+    }
+
     static ManualPage read(Path file) {
         try {
             return new ManualPage(file, Parser.builder().build().parse(Files.readString(file)));
