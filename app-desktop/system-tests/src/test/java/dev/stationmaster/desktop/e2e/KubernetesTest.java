@@ -74,7 +74,9 @@ class KubernetesTest {
             recoverALostQuorum();
 
             assertThat(kubelet.everyPod())
-                    .allSatisfy(pod -> assertThat(pod.probeKills).as(pod.name).isZero());
+                    .filteredOn(pod -> pod.wasKilledByProbe)
+                    .extracting(pod -> pod.name)
+                    .isEmpty();
         }
         Product.delete(root);
     }
@@ -90,7 +92,7 @@ class KubernetesTest {
                         + " --set gateway.replicas=1 --set node.resources.limits.memory=1536Mi --set node.resources.requests.memory=1Gi");
         await().until(() -> List.of("stationmaster-gateway", "stationmaster-2").stream()
                 .allMatch(name -> kubelet.pod(name)
-                        .filter(pod -> pod.starts > 0 && !pod.process.isAlive())
+                        .filter(pod -> pod.starts.get() > 0 && !pod.process.isAlive())
                         .isPresent()));
 
         assertThat(contentOf(pod("stationmaster-2").log(1).toFile())).contains("stationmaster-postgres");
@@ -161,7 +163,7 @@ class KubernetesTest {
 
         awaitNodes(3);
         assertThat(pod("stationmaster-1").address).isNotEqualTo(old.address);
-        assertThat(nodePods()).allMatch(pod -> pod.starts == 1);
+        assertThat(nodePods()).allMatch(pod -> pod.starts.get() == 1);
     }
 
     private void refillAnEmptyVolume() {
@@ -179,7 +181,7 @@ class KubernetesTest {
         api.run("kubectl scale statefulset stationmaster --replicas 1");
         await().until(() -> nodePods().size() == 1);
         assertThat(pod("stationmaster-0").isReady).isTrue();
-        api.run("kubectl scale statefulset stationmaster --replicas 3");
+        api.run(manual("--force-conflicts").getFirst());
 
         awaitNodes(3);
         client("verify " + NODES + " KEPT " + SINGLE);
@@ -242,8 +244,8 @@ class KubernetesTest {
 
     private String log(String name) {
         return kubelet.pod(name)
-                .filter(pod -> pod.starts > 0)
-                .map(pod -> contentOf(pod.log(pod.starts).toFile()))
+                .filter(pod -> pod.starts.get() > 0)
+                .map(pod -> contentOf(pod.log(pod.starts.get()).toFile()))
                 .orElse("");
     }
 

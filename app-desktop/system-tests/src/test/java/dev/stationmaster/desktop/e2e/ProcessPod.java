@@ -8,11 +8,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import tools.jackson.databind.JsonNode;
 
 /// One pod of a [ProcessKubelet]: restarts its process, runs its probes and reports its status. Confined to one thread,
-/// except for the volatile fields.
+/// except for the fields that are not private.
 final class ProcessPod {
     private static final Duration PERIOD = Duration.ofMillis(500);
     private static final Duration RESTART_DELAY = Duration.ofSeconds(10);
@@ -20,11 +21,11 @@ final class ProcessPod {
     final JsonNode pod;
     final String name;
     final String address;
+    final AtomicInteger starts = new AtomicInteger();
     volatile boolean isDeleted;
     volatile boolean isReady;
     volatile boolean isGone;
-    volatile int starts;
-    volatile int probeKills;
+    volatile boolean wasKilledByProbe;
     volatile Process process;
 
     private final ControlPlane api;
@@ -68,8 +69,8 @@ final class ProcessPod {
 
     private void runContainer() throws IOException, InterruptedException {
         sandbox.syncVolumes();
-        process = hosts.start(enter(sandbox.arguments()), log(starts + 1));
-        starts++;
+        process = hosts.start(enter(sandbox.arguments()), log(starts.get() + 1));
+        starts.incrementAndGet();
         failures.clear();
         boolean hasStarted = !pod.at("/spec/containers/0").has("startupProbe");
         while (!isDeleted && !process.waitFor(PERIOD)) {
@@ -79,7 +80,7 @@ final class ProcessPod {
             Verdict life = probe(hasStarted ? "livenessProbe" : "startupProbe");
             hasStarted |= life == Verdict.PASSED;
             if (life == Verdict.FAILED) {
-                probeKills++;
+                wasKilledByProbe = true;
                 break;
             }
             Verdict readiness = hasStarted ? probe("readinessProbe") : Verdict.UNCHANGED;
