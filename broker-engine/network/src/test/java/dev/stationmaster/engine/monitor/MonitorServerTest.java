@@ -3,6 +3,7 @@ package dev.stationmaster.engine.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.auth.SubjectSpaces;
+import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.metrics.NodeCounters;
 import dev.stationmaster.engine.metrics.NodeMetrics;
@@ -39,6 +40,7 @@ class MonitorServerTest {
     private final HttpClient http = HttpClient.newHttpClient();
     private volatile boolean serving = true;
     private volatile String problem = "";
+    private volatile Optional<NodeHealth> health = Optional.empty();
     private MonitorServer server;
 
     @BeforeEach
@@ -125,6 +127,37 @@ class MonitorServerTest {
                 .isEqualTo("JETSTREAM");
         serving = false;
         assertThat(get("/healthz").statusCode()).isEqualTo(500);
+    }
+
+    @Test
+    void aNodeIsReadyOnceItHasCaughtUpAndStaysSo() throws Exception {
+        String ready = "/healthz?caught-up=true";
+        for (Long lag : new Long[] {null, 1000L}) {
+            health = withLag(lag);
+            assertThat(json(ready).path("error").stringValue()).contains("group r3-1 has not caught up");
+        }
+        health = withLag(3L);
+        assertThat(get(ready).statusCode()).isEqualTo(200);
+
+        health = withLag(null);
+        problem = "group r3-1 has no leader";
+        assertThat(get(ready).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void anExpiringCertificateIsReportedButFailsNoProbe() throws Exception {
+        NodeHealth.Finding expiry = new NodeHealth.Finding(NodeHealth.Finding.CERTIFICATE, "its certificate expires");
+        health = Optional.of(new NodeHealth(List.of(expiry), List.of()));
+
+        JsonNode report = json("/healthz?report=true");
+
+        assertThat(report.path("status").stringValue()).isEqualTo("ok");
+        assertThat(report.at("/health/problems/0/kind").stringValue()).isEqualTo("certificate");
+    }
+
+    private static Optional<NodeHealth> withLag(Long lag) {
+        return Optional.of(new NodeHealth(
+                List.of(), List.of(new NodeHealth.Replica("r3-1", "in-sync", true, lag, 0, 0, 0, 0, 0, 0))));
     }
 
     @Test
@@ -224,6 +257,11 @@ class MonitorServerTest {
     }
 
     private final class FakeReport implements NodeReport {
+        @Override
+        public Optional<NodeHealth> health() {
+            return health;
+        }
+
         @Override
         public Optional<String> problem() {
             return problem.isEmpty() ? Optional.empty() : Optional.of(problem);
