@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.replication.GroupId;
+import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.testing.IntegrationTest;
 import dev.stationmaster.testing.LongRunOnly;
 import io.nats.client.Connection;
@@ -106,6 +107,15 @@ class DiskReplacementTest {
         try (Connection connection = cluster.connect(2)) {
             eventually().until(() -> isInSync(connection));
         }
+        // A group without streams may not have had its first leader yet.
+        NodeDirectory survivor = cluster.storage().node(2);
+        eventually()
+                .until(() -> survivor.raftGroups().stream()
+                        .allMatch(group -> survivor.raft(group)
+                                        .lastPosition(Position.NONE)
+                                        .orElse(Position.NONE)
+                                        .index()
+                                >= 0));
         cluster.stopAll();
         Files.move(cluster.directory(1), base.resolve("lost-1"));
         Files.move(cluster.directory(3), base.resolve("lost-3"));
