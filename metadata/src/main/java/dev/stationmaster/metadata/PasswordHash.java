@@ -7,6 +7,9 @@ import java.nio.charset.StandardCharsets;
 public final class PasswordHash {
     private static final int COST = 10;
 
+    /// Matches no known password, but takes as long to check as a real hash.
+    public static final String DUMMY = "$2a$" + COST + "$" + ".".repeat(53);
+
     private PasswordHash() {}
 
     /// Longer passwords than 72 bytes are hashed to that length first, so that their tails count.

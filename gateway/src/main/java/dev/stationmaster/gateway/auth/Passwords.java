@@ -55,7 +55,7 @@ public final class Passwords implements AutoCloseable {
         Optional<User> user =
                 users.read(name).filter(found -> !hashOf.apply(found).isEmpty());
         // An unknown name costs the same time as a wrong password, so that names cannot be told apart.
-        String hash = user.map(hashOf).orElse(Unknown.HASH);
+        String hash = user.map(hashOf).orElse(PasswordHash.DUMMY);
         CompletableFuture<Boolean> right = new CompletableFuture<>();
         if (user.isEmpty()) {
             invented.incrementAndGet();
@@ -78,10 +78,5 @@ public final class Passwords implements AutoCloseable {
     @Override
     public void close() {
         check.close();
-    }
-
-    /// Made when first needed, for a hash takes a tenth of a second.
-    private static final class Unknown {
-        static final String HASH = PasswordHash.of("nobody has this one");
     }
 }

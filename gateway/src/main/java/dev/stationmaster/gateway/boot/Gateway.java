@@ -5,6 +5,7 @@ import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.NodeAddresses;
 import dev.stationmaster.gateway.RestSettings;
+import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.TrustedProxies;
 import dev.stationmaster.gateway.audit.AuditTrail;
 import dev.stationmaster.gateway.auth.AckTokens;
@@ -42,6 +43,7 @@ import dev.stationmaster.gateway.schema.SchemaShelf;
 import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.status.Readiness;
 import dev.stationmaster.gateway.user.UserNews;
+import dev.stationmaster.metadata.DatabaseStartup;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStores;
 import java.io.IOException;
@@ -50,6 +52,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -88,24 +91,26 @@ public final class Gateway implements AutoCloseable {
     private List<Route> restRoutes = List.of();
     private ApiRouter apiRouter = new ApiRouter();
 
-    /// Opens all ports. Brokers and database may still be coming up: what needs them answers 503 until then.
+    /// Opens all ports; during a supervisor's start of the cluster, once nodes and database are ready. At other times
+    /// they may be down: what needs them answers 503 until they are back.
     ///
     /// @throws IOException when a port is taken
     public static Gateway start(GatewayConfig config, RestSettings settings, MetricsSettings metrics)
             throws IOException {
         NodeAddresses nodes = new NodeAddresses(config);
-        Brokers brokers = new NatsBrokers(
+        NatsBrokers brokers = new NatsBrokers(
                         nodes::brokers,
                         config.internalUser(),
                         config.internalPassword(),
                         Optional.ofNullable(config.tls())
                                 .map(tls -> tls.brokers().clientContext()))
                 .start();
-        MetadataStores metadata = MetadataStores.open(new MetadataConfig(
-                config.metadata().jdbcUrl(),
-                config.metadata().user(),
-                config.metadata().password()));
-        Gateway gateway = start(config, settings, metrics, brokers, metadata);
+        StartupGate gate = StartupGate.of(
+                new SupervisorClient(
+                        Optional.ofNullable(config.supervisorSocket()).map(Path::of)),
+                brokers::connectNow);
+        Gateway gateway =
+                new Gateway(config, settings, metrics, brokers, openMetadata(config), Clock.systemUTC(), gate);
         nodes.follow(gateway.watching::clientAddresses);
         return gateway;
     }
@@ -118,7 +123,7 @@ public final class Gateway implements AutoCloseable {
             Brokers brokers,
             MetadataStores metadata)
             throws IOException {
-        return new Gateway(config, settings, metrics, brokers, metadata, Clock.systemUTC());
+        return new Gateway(config, settings, metrics, brokers, metadata, Clock.systemUTC(), StartupGate.OPEN);
     }
 
     /// The same with a clock for tokens and the audit log, for tests.
@@ -130,7 +135,16 @@ public final class Gateway implements AutoCloseable {
             MetadataStores metadata,
             Clock clock)
             throws IOException {
-        return new Gateway(config, settings, metrics, brokers, metadata, clock);
+        return new Gateway(config, settings, metrics, brokers, metadata, clock, StartupGate.OPEN);
+    }
+
+    private static MetadataStores openMetadata(GatewayConfig config) {
+        GatewayConfig.Metadata metadata = config.metadata();
+        MetadataConfig connection = new MetadataConfig(metadata.jdbcUrl(), metadata.user(), metadata.password());
+        String data = config.dataDirectory();
+        return config.supervisorSocket() == null || data == null
+                ? MetadataStores.open(connection)
+                : MetadataStores.openAfter(new DatabaseStartup(Path.of(data, "run")), connection);
     }
 
     private Gateway(
@@ -139,7 +153,8 @@ public final class Gateway implements AutoCloseable {
             MetricsSettings metrics,
             Brokers brokers,
             MetadataStores metadata,
-            Clock clock)
+            Clock clock,
+            StartupGate gate)
             throws IOException {
         this.brokers = brokers;
         this.metadata = metadata;
@@ -168,8 +183,9 @@ public final class Gateway implements AutoCloseable {
         this.http = new HttpServer(TrustedProxies.of(config.trustedProxies()));
         this.sweeper = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("sweeper").factory());
+        Future<?> firstQuery = sweeper.submit(users::maybeLook);
         try {
-            this.addresses = open(config, settings, clock);
+            this.addresses = open(config, settings, clock, () -> gate.awaitDependencies(firstQuery::isDone));
         } catch (IOException e) {
             close();
             throw e;
@@ -178,10 +194,10 @@ public final class Gateway implements AutoCloseable {
         if (config.supervisorSocket() == null) {
             coordinator.scheduleWithFixedDelay(this::coordinate, 0, 2, TimeUnit.SECONDS);
         }
-        watching.start();
+        watching.start(gate::awaitRunning);
         jobs.start();
         sweeper.scheduleWithFixedDelay(sessions::sweep, 30, 30, TimeUnit.SECONDS);
-        sweeper.scheduleWithFixedDelay(users::maybeLook, 0, 500, TimeUnit.MILLISECONDS);
+        sweeper.scheduleWithFixedDelay(users::maybeLook, 500, 500, TimeUnit.MILLISECONDS);
     }
 
     /// Without a supervisor, other gateways may run.
@@ -190,7 +206,8 @@ public final class Gateway implements AutoCloseable {
         shelf.forgetIfChanged();
     }
 
-    private Addresses open(GatewayConfig config, RestSettings settings, Clock clock) throws IOException {
+    private Addresses open(GatewayConfig config, RestSettings settings, Clock clock, Runnable beforeListening)
+            throws IOException {
 
         RestSite rest = new RestSite(
                 logins(config, settings, clock),
@@ -221,6 +238,22 @@ public final class Gateway implements AutoCloseable {
         ExporterSite exporter = new ExporterSite(watching.watch(), metadata, sites.addresses()::monitors, own, clock);
         String host = config.host();
         Optional<TlsFiles> secured = Optional.ofNullable(config.tls()).map(GatewayConfig.Tls::listeners);
+        Supplier<Optional<CertificateExpiry>> certificate =
+                CertificateExpiry.watch(Stream.of(secured, ofRest(settings, secured))
+                        .flatMap(Optional::stream)
+                        .toList());
+        own.certificate(certificate);
+        ManagementSite management = sites.management(
+                passwords,
+                users,
+                new UserNews(users, sessions, brokers.internal()),
+                deadLetters,
+                jobs,
+                audit,
+                certificate,
+                clock);
+        apiRouter = management.routes();
+        beforeListening.run();
         HttpServer.Port restPort = http.open(
                 host,
                 config.ports().rest(),
@@ -233,22 +266,7 @@ public final class Gateway implements AutoCloseable {
         HttpServer.Port exporterPort = http.open(
                 host, config.ports().exporter(), Limits.ofBody(EXPORTER_BODY_BYTES_MAX), exporter, tls(secured));
         ports.exporter = exporterPort.port();
-        Supplier<Optional<CertificateExpiry>> certificate =
-                CertificateExpiry.watch(Stream.of(secured, ofRest(settings, secured))
-                        .flatMap(Optional::stream)
-                        .toList());
-        own.certificate(certificate);
         // Last, since a management API that answers is what others take for ready.
-        ManagementSite management = sites.management(
-                passwords,
-                users,
-                new UserNews(users, sessions, brokers.internal()),
-                deadLetters,
-                jobs,
-                audit,
-                certificate,
-                clock);
-        apiRouter = management.routes();
         HttpServer.Port apiPort = http.open(
                 host,
                 config.ports().api(),
@@ -258,8 +276,15 @@ public final class Gateway implements AutoCloseable {
                 tls(secured));
         ports.api = apiPort.port();
         Feed feed = new Feed(brokers.internal(), management::get, clock, primary::isHeld);
-        sweeper.scheduleWithFixedDelay(feed::maybeStart, 0, 250, TimeUnit.MILLISECONDS);
+        sweeper.execute(() -> startFeed(feed));
         return new Addresses(restPort.url(), apiPort.url(), exporterPort.url() + "/metrics");
+    }
+
+    private void startFeed(Feed feed) {
+        feed.maybeStart();
+        if (!feed.isStarted()) {
+            var _ = sweeper.schedule(() -> startFeed(feed), 250, TimeUnit.MILLISECONDS);
+        }
     }
 
     private RestLogins logins(GatewayConfig config, RestSettings settings, Clock clock) {

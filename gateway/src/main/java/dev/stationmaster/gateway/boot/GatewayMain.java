@@ -1,11 +1,14 @@
 package dev.stationmaster.gateway.boot;
 
+import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.export.MetricsSettings;
 import dev.stationmaster.gateway.export.OwnMetrics;
 import dev.stationmaster.gateway.http.HttpServer;
+import dev.stationmaster.gateway.watch.ClusterReply;
+import dev.stationmaster.gateway.watch.GroupStats;
 import dev.stationmaster.metadata.ProcessLog;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -46,5 +49,6 @@ public final class GatewayMain {
         new OwnMetrics(MetricsSettings.DEFAULT).close();
         HttpServer.load();
         var _ = Json.bytes(Map.of("", List.of("")));
+        List.of(ClusterReply.class, StationsReply.class, GroupStats.class).forEach(Json.mapper()::readerFor);
     }
 }

@@ -68,9 +68,10 @@ record Watching(
                 .toList();
     }
 
-    void start() {
+    /// @param awaitCluster blocks while the cluster is starting
+    void start(Runnable awaitCluster) {
         rows.start();
-        watch.start();
+        watch.startAfter(awaitCluster);
         recordings.start();
         notifier.start();
     }

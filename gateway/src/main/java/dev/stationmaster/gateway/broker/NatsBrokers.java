@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -36,6 +37,7 @@ public final class NatsBrokers implements Brokers {
             1, Thread.ofPlatform().name("broker-timer").daemon().factory());
     private final NatsLink internal;
     private final Thread connector;
+    private final Semaphore retries = new Semaphore(0);
     private volatile boolean closed;
     private volatile int maxPayload = MAX_PAYLOAD_ASSUMED;
 
@@ -67,6 +69,12 @@ public final class NatsBrokers implements Brokers {
         return this;
     }
 
+    /// Ends the backoff before the internal link's first connection, and returns whether it is connected.
+    public boolean connectNow() {
+        retries.release();
+        return internal.isConnected();
+    }
+
     private void connectInternal(String user, String password) {
         String last = "";
         while (!closed) {
@@ -89,7 +97,8 @@ public final class NatsBrokers implements Brokers {
                 return;
             }
             try {
-                TimeUnit.MILLISECONDS.sleep(300);
+                var _ = retries.tryAcquire(300, TimeUnit.MILLISECONDS);
+                retries.drainPermits();
             } catch (InterruptedException _) {
                 return;
             }

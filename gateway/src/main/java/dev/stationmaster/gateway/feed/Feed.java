@@ -49,7 +49,7 @@ public final class Feed {
         this.isPrimary = isPrimary;
     }
 
-    /// Starts the feed if the link is up. Call it periodically; the link keeps the subscription across reconnects.
+    /// Starts the feed if the link is up. Call it until [#isStarted]; the link keeps the subscription across reconnects.
     public synchronized void maybeStart() {
         if (subscribed || !link.isConnected()) {
             return;
@@ -64,6 +64,10 @@ public final class Feed {
         } catch (BrokerException | IllegalStateException e) {
             log.debug("Failed to start the feed; will retry: {}", e.toString());
         }
+    }
+
+    public synchronized boolean isStarted() {
+        return subscribed;
     }
 
     synchronized void update(List<FeedSubscription> subscriptions) {

@@ -58,6 +58,7 @@ public final class Watch implements AutoCloseable {
     private volatile long listedNanos = System.nanoTime();
 
     private volatile boolean closed;
+    private volatile Runnable beforeFirstRound = () -> {};
 
     /// @param deadLetters how many there are, as far as that is known; never waits
     /// @param directory where it is kept what was seen
@@ -74,6 +75,12 @@ public final class Watch implements AutoCloseable {
     public Watch start() {
         thread.start();
         return this;
+    }
+
+    /// Returns at once; the first round begins when `wait` has returned.
+    public Watch startAfter(Runnable wait) {
+        beforeFirstRound = wait;
+        return start();
     }
 
     /// The cluster now; waits up to two seconds when the picture is old.
@@ -156,6 +163,7 @@ public final class Watch implements AutoCloseable {
     }
 
     private void run() {
+        beforeFirstRound.run();
         try {
             while (!closed) {
                 long start = System.nanoTime();
