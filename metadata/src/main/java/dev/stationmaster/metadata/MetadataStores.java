@@ -3,6 +3,7 @@ package dev.stationmaster.metadata;
 import dev.stationmaster.metadata.memory.MemoryStores;
 import dev.stationmaster.metadata.postgres.PostgresStores;
 import dev.stationmaster.metadata.postgres.migration.Migrations;
+import java.util.Optional;
 
 /// All stores of the metadata. Thread-safe. Every call may block on the database, so never call it on an event loop or
 /// a
@@ -37,6 +38,12 @@ public interface MetadataStores extends AutoCloseable {
 
     /// Whether the database answers and has the schema that this version needs.
     MetadataStatus status();
+
+    /// A value that is cheap to read and differs after any write by any process; empty if the store cannot tell. It may
+    /// also differ without one. Read it before the data that it stands for.
+    default Optional<String> changeToken() {
+        return Optional.empty();
+    }
 
     @Override
     void close();

@@ -2,9 +2,19 @@ package dev.stationmaster.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import at.favre.lib.crypto.bcrypt.BCrypt;
 import org.junit.jupiter.api.Test;
 
 class PasswordHashTest {
+    @Test
+    void theDummyIsAValidHashOfTheUsualCost() {
+        BCrypt.Result result = BCrypt.verifyer().verify("x".toCharArray(), PasswordHash.DUMMY);
+
+        assertThat(result.validFormat).isTrue();
+        assertThat(result.verified).isFalse();
+        assertThat(PasswordHash.DUMMY).startsWith(PasswordHash.of("x").substring(0, 7));
+    }
+
     @Test
     void onlyTheSamePasswordMatches() {
         String hash = PasswordHash.of("memphis");

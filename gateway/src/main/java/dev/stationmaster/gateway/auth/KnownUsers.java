@@ -62,7 +62,7 @@ public final class KnownUsers {
         }
     }
 
-    /// For changes that were made elsewhere. Called twice a second.
+    /// For changes that were made elsewhere.
     public void maybeLook() {
         try {
             look();

@@ -193,11 +193,13 @@ public final class Gateway implements AutoCloseable {
         // Not before: their first rounds would take the processor from the start.
         if (config.supervisorSocket() == null) {
             coordinator.scheduleWithFixedDelay(this::coordinate, 0, 2, TimeUnit.SECONDS);
+            sweeper.scheduleWithFixedDelay(users::maybeLook, 500, 500, TimeUnit.MILLISECONDS);
+        } else {
+            watching.rows().onChange(users::look);
         }
-        watching.start(gate::awaitRunning);
+        watching.start(gate);
         jobs.start();
         sweeper.scheduleWithFixedDelay(sessions::sweep, 30, 30, TimeUnit.SECONDS);
-        sweeper.scheduleWithFixedDelay(users::maybeLook, 500, 500, TimeUnit.MILLISECONDS);
     }
 
     /// Without a supervisor, other gateways may run.

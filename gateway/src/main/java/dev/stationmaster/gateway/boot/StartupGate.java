@@ -82,6 +82,11 @@ final class StartupGate {
         await(SYNC_TIMEOUT, _ -> false);
     }
 
+    /// Whether a wait has found that the cluster is not starting.
+    boolean isOver() {
+        return isOver;
+    }
+
     private void await(Duration timeout, Predicate<Progress> isDone) {
         long start = System.nanoTime();
         try {

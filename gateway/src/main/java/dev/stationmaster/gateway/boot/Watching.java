@@ -68,10 +68,13 @@ record Watching(
                 .toList();
     }
 
-    /// @param awaitCluster blocks while the cluster is starting
-    void start(Runnable awaitCluster) {
+    void start(StartupGate gate) {
         rows.start();
-        watch.startAfter(awaitCluster);
+        if (gate.isOver()) {
+            watch.start();
+        } else {
+            watch.startAfter(gate::awaitRunning);
+        }
         recordings.start();
         notifier.start();
     }

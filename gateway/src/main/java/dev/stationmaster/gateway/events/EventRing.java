@@ -91,6 +91,15 @@ final class EventRing {
         }
     }
 
+    boolean hasWaitingReaders() {
+        lock.lock();
+        try {
+            return lock.hasWaiters(added);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private Page page(long position, Predicate<EventView> shown) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         int next = firstAfter(position);

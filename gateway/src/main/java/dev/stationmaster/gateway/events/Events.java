@@ -60,6 +60,11 @@ public final class Events implements AutoCloseable {
         return new EventReader(ring, after.orElseGet(ring::newest));
     }
 
+    /// Whether a reader is waiting for the next event.
+    public boolean hasReaders() {
+        return ring.hasWaitingReaders();
+    }
+
     /// The newest of those that match, from old to new.
     public List<EventView> newest(int max, Predicate<EventView> wanted) {
         return ring.newest(max, wanted);

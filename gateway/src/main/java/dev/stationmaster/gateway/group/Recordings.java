@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -50,11 +51,17 @@ public final class Recordings implements AutoCloseable {
         }
     }
 
+    /// Waits until there is work, and does it.
+    private interface Task {
+        void run() throws InterruptedException;
+    }
+
     private final BrokerLink link;
     private final Watch watch;
     private final RecordingSettings settings;
     private final RecordingSuspender suspender;
     private final Map<String, Copy> copies = new ConcurrentHashMap<>();
+    private final Semaphore views = new Semaphore(0);
     private final List<Thread> threads;
 
     // Confined to the background thread.
@@ -69,8 +76,8 @@ public final class Recordings implements AutoCloseable {
         this.suspender = new RecordingSuspender(link);
         // Two threads, so that a silent partition of another station does not delay a watched one.
         this.threads = List.of(
-                Thread.ofVirtual().name("recordings-watched").unstarted(() -> everySecond(this::copyWatched)),
-                Thread.ofVirtual().name("recordings-background").unstarted(() -> everySecond(this::maintain)));
+                Thread.ofVirtual().name("recordings-watched").unstarted(() -> repeat(this::copyWatched)),
+                Thread.ofVirtual().name("recordings-background").unstarted(() -> repeat(this::maintain)));
     }
 
     public Recordings start() {
@@ -96,6 +103,7 @@ public final class Recordings implements AutoCloseable {
         Copy copy = copyOf(station);
         boolean wasWatched = copy.isWatched();
         copy.watchedUntil = System.nanoTime() + WATCH_NANOS;
+        views.release();
         if (!wasWatched || copy.recording.sinceMillis() == null) {
             shareMemory();
             copy.recording.gather(link, station.partitionList());
@@ -111,10 +119,9 @@ public final class Recordings implements AutoCloseable {
                 (known, fresh) -> known.station.createdAt().equals(station.createdAt()) ? known : fresh);
     }
 
-    private static void everySecond(Runnable task) {
+    private static void repeat(Task task) {
         try {
             while (true) {
-                TimeUnit.SECONDS.sleep(1);
                 try {
                     task.run();
                 } catch (RuntimeException e) {
@@ -128,7 +135,12 @@ public final class Recordings implements AutoCloseable {
         }
     }
 
-    private void copyWatched() {
+    private void copyWatched() throws InterruptedException {
+        views.drainPermits();
+        if (copies.values().stream().noneMatch(Copy::isWatched)) {
+            views.acquire();
+        }
+        TimeUnit.SECONDS.sleep(1);
         shareMemory();
         for (Copy copy : copies.values()) {
             if (copy.isWatched()) {
@@ -148,8 +160,8 @@ public final class Recordings implements AutoCloseable {
                 });
     }
 
-    private void maintain() {
-        Picture picture = watch.look();
+    private void maintain() throws InterruptedException {
+        Picture picture = watch.awaitRound();
         if (!picture.isKnown()) {
             return;
         }

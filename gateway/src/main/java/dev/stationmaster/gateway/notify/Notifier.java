@@ -175,6 +175,11 @@ public final class Notifier implements AutoCloseable {
             tell(List.of(), Optional.empty());
             return;
         }
+        if (outlets().isEmpty()) {
+            // Requesting a picture would keep an idle cluster polled at the full rate.
+            tell(standby.drain(news), Optional.empty());
+            return;
+        }
         Picture picture = pictures.get();
         boolean isFresh = picture.isKnown() && picture.ageMillis() >= 0 && picture.ageMillis() < FRESH_MILLIS;
         tell(standby.drain(news), isFresh ? Optional.of(Lags.of(picture)) : Optional.empty());

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Tells of clients that come and go, and of new dead letters: the brokers write them to the database, and this looks
-/// there every second. Apart from [Watch], which must not wait for a database that is away.
+/// for a change every second. Apart from [Watch], which must not wait for a database that is away.
 ///
 /// One thread, `row-watch`, does it all.
 public final class RowWatch implements AutoCloseable {
@@ -63,6 +63,11 @@ public final class RowWatch implements AutoCloseable {
     private final StateFile<SeenRows> file;
     private final Thread thread;
     private Optional<SeenRows> seen;
+
+    /// The database's change token before the last complete read.
+    private Optional<String> token = Optional.empty();
+
+    private volatile Runnable onChange = () -> {};
     private volatile OptionalLong deadLetters = OptionalLong.empty();
     private volatile ActiveClients active = ActiveClients.UNKNOWN;
 
@@ -77,12 +82,17 @@ public final class RowWatch implements AutoCloseable {
         this.events = events;
         this.file = new StateFile<>(directory.resolve("rows.json"), SeenRows.class);
         this.seen = file.read();
-        this.thread = Thread.ofVirtual().name("row-watch").unstarted(this::run);
+        this.thread = Thread.ofPlatform().daemon().name("row-watch").unstarted(this::run);
     }
 
     public RowWatch start() {
         thread.start();
         return this;
+    }
+
+    /// Sets a task that runs after each change of the database, and again each second while it fails.
+    public void onChange(Runnable task) {
+        onChange = task;
     }
 
     private void run() {
@@ -115,6 +125,18 @@ public final class RowWatch implements AutoCloseable {
     }
 
     void look(long nowMillis) {
+        Optional<String> former = token;
+        // Stays empty if a query fails, so that the next poll reads everything.
+        token = Optional.empty();
+        Optional<String> current = metadata.changeToken();
+        if (current.isEmpty() || !current.equals(former) || !newLetters.isEmpty()) {
+            onChange.run();
+            read(nowMillis);
+        }
+        token = current;
+    }
+
+    private void read(long nowMillis) {
         deadLetters = OptionalLong.of(metadata.deadLetters().countByStation().values().stream()
                 .mapToLong(Long::longValue)
                 .sum());

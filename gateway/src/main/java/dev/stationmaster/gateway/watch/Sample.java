@@ -65,6 +65,18 @@ public record Sample(
         return Math.abs(nowMillis - atMillis - TimeUnit.NANOSECONDS.toMillis(nowNanos - atNanos)) > CLOCK_JUMP_MILLIS;
     }
 
+    /// Whether all nodes responded without a problem, and every group has a leader and all its replicas.
+    boolean isHealthy() {
+        if (!isWhole()) {
+            return false;
+        }
+        ClusterReply reply = cluster.orElseThrow();
+        return reply.nodeList().stream().allMatch(node -> reply.problem(node).isEmpty())
+                && reply.groupList().stream()
+                        .allMatch(group -> group.leader() != 0
+                                && group.memberList().stream().allMatch(ClusterReply.Member::isIntact));
+    }
+
     /// Whether everybody answered.
     boolean isWhole() {
         return missing.isEmpty()

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -23,10 +24,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps a [Picture] of the cluster fresh, round by round, whether somebody looks or not.
-/// Thread-safe.
+/// An idle cluster (see [Activity]) is polled less often. Thread-safe.
 public final class Watch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Watch.class);
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /// Added to the interval while idle. The history fills in the seconds between such rounds.
+    private static final long IDLE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(2500);
     private static final Duration LOOK_WAIT = Duration.ofSeconds(2);
 
@@ -45,6 +50,7 @@ public final class Watch implements AutoCloseable {
     private final UnreadEvents unreadEvents;
     private final Trends trends = new Trends();
     private final Deque<Sample> samples = new ArrayDeque<>();
+    private final Activity activity = new Activity(System::nanoTime);
     private final Thread thread;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition drawn = lock.newCondition();
@@ -52,13 +58,16 @@ public final class Watch implements AutoCloseable {
     private long rounds;
     private boolean isUnderWay = true;
     private int looksAnew;
+
+    /// Whether the next round, or the one under way, was postponed because the cluster was idle.
+    private boolean isPostponed;
     // Written by the watch thread under the lock, read by any.
     private volatile Picture picture = Picture.NONE;
     /// When the last round began that returned the list of stations. Written after `picture`.
     private volatile long listedNanos = System.nanoTime();
 
     private volatile boolean closed;
-    private volatile Runnable beforeFirstRound = () -> {};
+    private volatile Optional<Runnable> startupWait = Optional.empty();
 
     /// @param deadLetters how many there are, as far as that is known; never waits
     /// @param directory where it is kept what was seen
@@ -77,17 +86,33 @@ public final class Watch implements AutoCloseable {
         return this;
     }
 
-    /// Returns at once; the first round begins when `wait` has returned.
+    /// Returns at once; unless the cluster is already healthy, the first round begins when `wait` has returned.
     public Watch startAfter(Runnable wait) {
-        beforeFirstRound = wait;
+        startupWait = Optional.of(wait);
         return start();
     }
 
-    /// The cluster now; waits up to two seconds when the picture is old.
+    /// The cluster now; waits up to two seconds when the picture is old. The caller counts as a viewer.
     public Picture look() {
         lock.lock();
         try {
-            return await(rounds + 1, LOOK_WAIT, () -> isOld(picture));
+            activity.onViewed();
+            wanted.signalAll();
+            return await(rounds + 1, LOOK_WAIT, () -> isPostponed || isOld(picture));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// The picture after the next round, for background work that must not count as a viewer.
+    public Picture awaitRound() throws InterruptedException {
+        lock.lock();
+        try {
+            long before = rounds;
+            while (rounds == before) {
+                drawn.await();
+            }
+            return picture;
         } finally {
             lock.unlock();
         }
@@ -102,6 +127,7 @@ public final class Watch implements AutoCloseable {
     public Picture lookAnew() {
         lock.lock();
         looksAnew++;
+        activity.onViewed();
         wanted.signalAll();
         try {
             // The round under way may have asked already.
@@ -162,9 +188,20 @@ public final class Watch implements AutoCloseable {
         return trends;
     }
 
-    private void run() {
-        beforeFirstRound.run();
+    private boolean isClusterHealthy() throws InterruptedException {
         try {
+            return poller.poll().isHealthy();
+        } catch (RuntimeException _) {
+            // The first round reports it.
+            return false;
+        }
+    }
+
+    private void run() {
+        try {
+            if (startupWait.isPresent() && !isClusterHealthy()) {
+                startupWait.get().run();
+            }
             while (!closed) {
                 long start = System.nanoTime();
                 Sample sample = round();
@@ -191,9 +228,23 @@ public final class Watch implements AutoCloseable {
             while (left > 0 && looksAnew == 0) {
                 left = wanted.awaitNanos(left);
             }
+            pauseWhileIdle(IDLE_PAUSE_NANOS - Math.max(0, nanos));
             isUnderWay = true;
         } finally {
             lock.unlock();
+        }
+    }
+
+    /// Called with the lock.
+    private void pauseWhileIdle(long nanos) throws InterruptedException {
+        long left = nanos;
+        while (left > 0 && activity.isIdle() && !events.hasReaders()) {
+            isPostponed = true;
+            left = wanted.awaitNanos(left);
+        }
+        // One idle interval spans as much time as the usual window of a rate.
+        while (isPostponed && samples.size() > 1) {
+            samples.removeFirst();
         }
     }
 
@@ -213,9 +264,11 @@ public final class Watch implements AutoCloseable {
         } catch (RuntimeException e) {
             log.warn("Failed to poll the cluster state: {}", e.toString());
         }
+        activity.onSample(sample);
         lock.lock();
         try {
             rounds++;
+            isPostponed = false;
             isUnderWay = false;
             drawn.signalAll();
         } finally {

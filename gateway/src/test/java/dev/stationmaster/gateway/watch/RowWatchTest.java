@@ -13,10 +13,13 @@ import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.NewDeadLetter;
 import dev.stationmaster.metadata.OlderDatabase;
 import dev.stationmaster.metadata.Producer;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +76,23 @@ class RowWatchTest {
         return events.newest(100, event -> event.number() > before).stream()
                 .map(EventView::text)
                 .toList();
+    }
+
+    @Test
+    void readsRowsOnlyAfterTheChangeTokenHasChanged() {
+        MetadataStores stores = metadata;
+        AtomicReference<String> token = new AtomicReference<>("1");
+        metadata = (MetadataStores) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {MetadataStores.class},
+                (_, method, arguments) -> method.getName().equals("changeToken")
+                        ? Optional.of(token.get())
+                        : method.invoke(stores, arguments));
+
+        assertThat(texts(() -> {}, () -> join("a", "c1"), () -> join("b", "c2"), () -> token.set("2")))
+                .singleElement()
+                .asString()
+                .startsWith("Members a");
     }
 
     @Test

@@ -9,11 +9,14 @@ import dev.stationmaster.metadata.MetadataException.Kind;
 import dev.stationmaster.metadata.postgres.connection.DatabaseErrors;
 import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -122,6 +125,21 @@ final class Database implements AutoCloseable {
         }
     }
 
+    /// The first value of a query without parameters. For polls: a Jdbi handle costs more than such a query.
+    Optional<String> scalar(String sql) {
+        beforeCall.run();
+        try (Connection connection = borrow()) {
+            try (Statement statement = connection.createStatement();
+                    ResultSet rows = statement.executeQuery(sql)) {
+                return rows.next() ? Optional.ofNullable(rows.getString(1)) : Optional.empty();
+            } catch (SQLException cause) {
+                throw translated(cause);
+            }
+        } catch (SQLException cause) {
+            throw unavailable(where, cause);
+        }
+    }
+
     void run(Consumer<Handle> work) {
         call(handle -> {
             work.accept(handle);
@@ -166,7 +184,7 @@ final class Database implements AutoCloseable {
         return pool;
     }
 
-    private MetadataException translated(JdbiException cause) {
+    private MetadataException translated(Exception cause) {
         String state = sqlState(cause);
         boolean away = cause instanceof ConnectionException
                 || state.startsWith("08")

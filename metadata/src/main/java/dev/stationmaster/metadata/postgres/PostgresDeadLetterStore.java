@@ -208,9 +208,9 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
 
     @Override
     public long newestId() {
-        return database.read(handle -> handle.createQuery("select coalesce(max(id), 0) from dead_letters")
-                .mapTo(Long.class)
-                .one());
+        return database.scalar("select max(id) from dead_letters")
+                .map(Long::parseLong)
+                .orElse(0L);
     }
 
     @Override

@@ -82,6 +82,10 @@ final class PostgresJobStore implements JobStore {
     /// Two who ask at once pass over each other's row instead of waiting for it.
     @Override
     public Optional<Job> take(String holder, Duration time) {
+        // Gateways poll this, and there is rarely a job.
+        if (database.scalar("select id from jobs where state = 'running' limit 1").isEmpty()) {
+            return Optional.empty();
+        }
         return database.call(handle -> handle.createQuery(
                         "update jobs set holder = :holder, held_until = " + HOLD_TIME + """
                          where id = (select id from jobs where state = 'running' and held_until <= clock_timestamp()

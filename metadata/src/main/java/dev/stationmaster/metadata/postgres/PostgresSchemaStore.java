@@ -177,10 +177,9 @@ final class PostgresSchemaStore implements SchemaStore {
     @Override
     public long version() {
         // While another process brings the database up to date there may be none yet.
-        return database.read(handle -> handle.createQuery("select version from versions where name = 'schemas'")
-                .mapTo(Long.class)
-                .findOne()
-                .orElse(0L));
+        return database.scalar("select version from versions where name = 'schemas'")
+                .map(Long::parseLong)
+                .orElse(0L);
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.stationmaster.metadata.UndoStore;
 import dev.stationmaster.metadata.UserStore;
 import dev.stationmaster.metadata.postgres.migration.Migrations;
 import java.util.List;
+import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /// All stores over one pool. Thread-safe.
@@ -122,6 +123,13 @@ public final class PostgresStores implements MetadataStores {
         } catch (MetadataException cause) {
             return new MetadataStatus.Unavailable(String.valueOf(cause.getMessage()));
         }
+    }
+
+    /// The server's snapshot changes whenever a transaction that wrote has ended. Unlike `LISTEN`, this works behind a
+    /// pooler. The start time tells a restored database from the original.
+    @Override
+    public Optional<String> changeToken() {
+        return database.scalar("select concat(txid_current_snapshot(), ' ', pg_postmaster_start_time())");
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.jdbi.v3.core.Handle;
 
 /// Tables `users` and `permissions`, and the counter that grows with what brokers must know.
 final class PostgresUserStore implements UserStore {
+    private static final String SELECT_VERSION = "select version from versions where name = 'users'";
     private static final VersionCounter VERSION = new VersionCounter("users");
 
     private final Database database;
@@ -158,7 +159,7 @@ final class PostgresUserStore implements UserStore {
 
     @Override
     public long version() {
-        return database.read(PostgresUserStore::readVersion);
+        return database.scalar(SELECT_VERSION).map(Long::parseLong).orElseThrow();
     }
 
     @Override
@@ -169,9 +170,7 @@ final class PostgresUserStore implements UserStore {
     }
 
     private static long readVersion(Handle handle) {
-        return handle.createQuery("select version from versions where name = 'users'")
-                .mapTo(Long.class)
-                .one();
+        return handle.createQuery(SELECT_VERSION).mapTo(Long.class).one();
     }
 
     @Override

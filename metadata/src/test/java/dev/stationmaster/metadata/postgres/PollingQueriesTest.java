@@ -37,6 +37,25 @@ class PollingQueriesTest {
         }
     }
 
+    @Test
+    void theChangeTokenChangesWhenAnOlderTransactionCommitsLast() {
+        MetadataConfig config = TestDatabase.createEmpty();
+        MetadataStores.migrate(config);
+        try (MetadataStores stores = MetadataStores.connect(config);
+                Database other = new Database(config)) {
+            String first = stores.changeToken().orElseThrow();
+
+            String beforeCommit = other.call(handle -> {
+                handle.execute("update versions set version = version + 1 where name = 'users'");
+                stores.settings().put("key", "value");
+                return stores.changeToken().orElseThrow();
+            });
+
+            assertThat(List.of(first, beforeCommit, stores.changeToken().orElseThrow()))
+                    .doesNotHaveDuplicates();
+        }
+    }
+
     private static List<String> lastStatements(Database observer) {
         return observer.call(
                 handle -> handle.createQuery("select query from pg_stat_activity where datname = current_database()"
