@@ -10,6 +10,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExecutionException;
@@ -24,9 +25,9 @@ import tools.jackson.databind.json.JsonMapper;
 /// `stationmaster` with words: parses them, runs one command, turns every failure into one clear line and an exit
 /// code.
 @Command(
-        name = "stationmaster",
+        name = CommandLineMain.NAME,
         mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
+        versionProvider = Version.Provider.class,
         description =
                 "A message broker with durable, replicated stations. Run without arguments to open the console, or with only --data DIR or --api URL to open it on that cluster.",
         subcommands = {
@@ -80,6 +81,8 @@ import tools.jackson.databind.json.JsonMapper;
             CheckCommand.class
         })
 public final class CommandLineMain extends CommandGroup {
+    static final String NAME = "stationmaster";
+
     static final JsonMapper JSON = JsonMapper.builder().build();
 
     /// Words of the contract that are not built yet.
@@ -99,6 +102,9 @@ public final class CommandLineMain extends CommandGroup {
         }
         if (Arrays.stream(words).anyMatch(CommandLineMain::isDamaged)) {
             return fail(unknownLetters(), json, out, err);
+        }
+        if (words.length > 0 && !words[0].startsWith("-")) {
+            Preloader.start(words[0]);
         }
         CommandLine line = commandLineFor(words);
         line.setOut(new PrintWriter(out, true, out.charset()));
@@ -131,8 +137,8 @@ public final class CommandLineMain extends CommandGroup {
     /// Only the command that the first argument names, if any. Picocli builds the options of every subcommand up
     /// front, which takes longer than most commands run.
     private static CommandLine commandLineFor(String[] arguments) {
-        Command root = CommandLineMain.class.getAnnotation(Command.class);
         if (arguments.length == 1 && List.of("--help", "-h").contains(arguments[0])) {
+            Command root = CommandLineMain.class.getAnnotation(Command.class);
             CommandSpec overview = summary(root).mixinStandardHelpOptions(true);
             for (Class<?> command : root.subcommands()) {
                 CommandSpec summary = summary(command.getAnnotation(Command.class));
@@ -140,13 +146,32 @@ public final class CommandLineMain extends CommandGroup {
             }
             return configure(new CommandLine(overview));
         }
+        Class<?> command = arguments.length == 0 ? null : subcommand(arguments[0]);
+        return command == null
+                ? commandLine()
+                : configure(new CommandLine(CommandSpec.create().name(NAME)).addSubcommand(command));
+    }
+
+    /// Reading this class's annotation loads every subcommand, so the most frequent ones are found without it.
+    private static @Nullable Class<?> subcommand(String name) {
+        return switch (name) {
+            case "up" -> UpCommand.class;
+            case "down" -> DownCommand.class;
+            case "run" -> RunCommand.class;
+            case "status" -> StatusCommand.class;
+            case "produce" -> ProduceCommand.class;
+            default -> declaredSubcommand(name);
+        };
+    }
+
+    private static @Nullable Class<?> declaredSubcommand(String name) {
+        Command root = CommandLineMain.class.getAnnotation(Command.class);
         for (Class<?> command : root.subcommands()) {
-            if (arguments.length > 0
-                    && command.getAnnotation(Command.class).name().equals(arguments[0])) {
-                return configure(new CommandLine(CommandSpec.create().name(root.name())).addSubcommand(command));
+            if (command.getAnnotation(Command.class).name().equals(name)) {
+                return command;
             }
         }
-        return commandLine();
+        return null;
     }
 
     /// What the list of commands shows of a command.

@@ -4,7 +4,6 @@ import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.Credentials;
-import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.link.StationClient;
 import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.desktop.remote.KnownCluster;
@@ -124,8 +123,14 @@ final class Remote {
         return new ApiClient(credentials());
     }
 
-    /// Its brokers. The API lets no application in, so the owner of `--data` asks it where they are.
+    /// Its brokers. The supervisor has their addresses, but only the API has their host name for TLS.
     StationClient brokers() throws InterruptedException {
+        if (api == null) {
+            SupervisedCluster.Access local = local();
+            if ("http".equals(local.root().api().getScheme())) {
+                return StationClient.connectWithoutTls(local.brokers(), withGivenUser(local.root()));
+            }
+        }
         Credentials own = credentials();
         try (ApiClient asked = lookups()) {
             return StationClient.connect(asked.send(ClusterEndpoints.GET_CONNECTION.call()), own);
@@ -134,11 +139,14 @@ final class Remote {
 
     /// For what a command has to know before it connects to the brokers, which may be as an application user.
     ApiClient lookups() {
-        return new ApiClient(api == null ? local() : credentials());
+        return new ApiClient(api == null ? local().root() : credentials());
     }
 
     private Credentials credentials() {
-        Credentials known = api == null ? local() : new Credentials(address(api), "root", "", tlsFiles());
+        return withGivenUser(api == null ? local().root() : new Credentials(address(api), "root", "", tlsFiles()));
+    }
+
+    private Credentials withGivenUser(Credentials known) {
         String name = user == null ? known.user() : user;
         String word = password != null ? password : name.equals(known.user()) ? known.password() : "";
         if (word.isEmpty()) {
@@ -152,11 +160,10 @@ final class Remote {
         return api == null && user == null && password == null ? Optional.of(common.data()) : Optional.empty();
     }
 
-    private Credentials local() {
+    private SupervisedCluster.Access local() {
         Path data = common.data().root();
         return new SupervisedCluster(data)
-                .running(data)
-                .map(LocalCluster.Running::credentials)
+                .access(data)
                 .orElseThrow(() -> ClusterException.failed(
                         "SM-NOT-RUNNING",
                         "No cluster is running in " + data + ". Start one with: "

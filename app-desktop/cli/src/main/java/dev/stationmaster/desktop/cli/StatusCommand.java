@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -78,7 +79,7 @@ final class StatusCommand implements Callable<Integer> {
             if (!remote.json()) {
                 lines.forEach(Output.stdout()::println);
             }
-            finish(cluster, cluster.nodes().size(), () -> readAttention(api));
+            finish(cluster, cluster.nodes().size(), requestAttention(() -> readAttention(api)));
             return 0;
         }
     }
@@ -103,31 +104,42 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     private int showLocal(DataDirectory data) throws InterruptedException {
-        Optional<SupervisorStatus> status =
-                LocalSupervisor.find(data).map(SupervisorClient::status).map(HealthProbe::assess);
-        if (status.isEmpty()) {
+        Optional<SupervisorStatus> processes = LocalSupervisor.find(data).map(SupervisorClient::status);
+        if (processes.isEmpty()) {
             remote.report(Map.of("running", false), "No cluster is running in " + data + ".");
             return 1;
         }
-        if (!remote.json()) {
-            print(status.get(), Output.stdout());
-        }
-        finish(status.get(), status.get().nodes().size(), () -> {
+        Optional<Future<AttentionView>> attention = requestAttention(() -> {
             try (ApiClient api = remote.connect()) {
                 return readAttention(api);
             }
         });
+        SupervisorStatus status = HealthProbe.assess(processes.get());
+        if (!remote.json()) {
+            print(status, Output.stdout());
+        }
+        finish(status, status.nodes().size(), attention);
         return 0;
     }
 
+    /// Runs the request in the background. Empty with `--health-only`.
+    private Optional<Future<AttentionView>> requestAttention(Callable<AttentionView> request) {
+        if (healthOnly) {
+            return Optional.empty();
+        }
+        FutureTask<AttentionView> task = new FutureTask<>(request);
+        Thread.ofPlatform().daemon().name("attention").start(task);
+        return Optional.of(task);
+    }
+
     /// Prints the problems below the state, or the state as JSON with the problems in a field of its own.
-    private void finish(Object state, int nodes, Callable<AttentionView> request) throws InterruptedException {
+    private void finish(Object state, int nodes, Optional<Future<AttentionView>> request) throws InterruptedException {
         // Building the serializers is slow, and text needs none.
         ObjectNode json =
                 remote.json() ? CommandLineMain.JSON.valueToTree(state) : CommandLineMain.JSON.createObjectNode();
         List<String> lines = new ArrayList<>();
-        if (!healthOnly) {
-            Attention attention = attention(request, new AttentionOutput(remote, nodes));
+        if (request.isPresent()) {
+            Attention attention = attention(request.get(), new AttentionOutput(remote, nodes));
             json.putPOJO("attention", attention.view());
             lines.add("");
             lines.addAll(attention.lines());
@@ -135,9 +147,7 @@ final class StatusCommand implements Callable<Integer> {
         remote.report(json, lines);
     }
 
-    private Attention attention(Callable<AttentionView> request, AttentionOutput output) throws InterruptedException {
-        FutureTask<AttentionView> task = new FutureTask<>(request);
-        Thread.ofPlatform().daemon().name("attention").start(task);
+    private Attention attention(Future<AttentionView> task, AttentionOutput output) throws InterruptedException {
         try {
             AttentionView view = task.get(ATTENTION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return new Attention(view, output.lines(view, System.currentTimeMillis()));

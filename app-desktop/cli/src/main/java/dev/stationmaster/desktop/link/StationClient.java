@@ -47,16 +47,16 @@ public final class StationClient implements AutoCloseable {
     }
 
     public static StationClient connect(ConnectView view, Credentials own) throws InterruptedException {
-        return connect(view, own, servers(view, own, _ -> true));
+        return connect(view.clients(), own, servers(view, own, _ -> true));
     }
 
     /// Connects only to the brokers whose address is accepted, also when it reconnects.
     public static StationClient connect(ConnectView view, Credentials own, Predicate<String> addresses)
             throws InterruptedException {
-        return connect(view, own, servers(view, own, addresses).ignoreDiscoveredServers());
+        return connect(view.clients(), own, servers(view, own, addresses).ignoreDiscoveredServers());
     }
 
-    private static StationClient connect(ConnectView view, Credentials own, Options.Builder servers)
+    private static StationClient connect(List<String> brokers, Credentials own, Options.Builder servers)
             throws InterruptedException {
         String user = own.user();
         String id = UUID.randomUUID().toString();
@@ -75,17 +75,25 @@ public final class StationClient implements AutoCloseable {
         } catch (IOException cause) {
             throw ClusterException.failed(
                     "SM-BROKER",
-                    "failed to connect to any broker of " + view.clients() + " as " + user + ": " + cause.getMessage());
+                    "failed to connect to any broker of " + brokers + " as " + user + ": " + cause.getMessage());
         }
+    }
+
+    /// @param brokers `host:port` of each node
+    public static StationClient connectWithoutTls(List<String> brokers, Credentials own) throws InterruptedException {
+        return connect(brokers, own, serversWithoutTls(brokers));
+    }
+
+    private static Options.Builder serversWithoutTls(List<String> brokers) {
+        return new Options.Builder()
+                .servers(brokers.stream()
+                        .map(broker -> broker.contains("://") ? broker : "nats://" + broker)
+                        .toArray(String[]::new));
     }
 
     private static Options.Builder servers(ConnectView view, Credentials own, Predicate<String> addresses) {
         if (view.tls() == null) {
-            return new Options.Builder()
-                    .servers(view.clients().stream()
-                            .filter(addresses)
-                            .map(client -> client.contains("://") ? client : "nats://" + client)
-                            .toArray(String[]::new));
+            return serversWithoutTls(view.clients().stream().filter(addresses).toList());
         }
         return new Options.Builder()
                 .servers(view.clients().stream()

@@ -73,7 +73,7 @@ public final class SupervisedCluster implements LocalCluster {
             watch.start();
             StartedCluster started = DetachedSupervisor.start(options(plan));
             watch.done();
-            return running(data, started.api(), started.nodes().size());
+            return new Running(data.root(), started.nodes().size(), rootCredentials(data, started.api()));
         } catch (ClusterException failure) {
             throw said(failure);
         }
@@ -81,11 +81,23 @@ public final class SupervisedCluster implements LocalCluster {
 
     @Override
     public Optional<Running> running(Path data) {
+        return access(data).map(found -> new Running(new DataDirectory(data).root(), found.brokers().size(), found.root()));
+    }
+
+    /// How the owner of the data directory reaches its cluster.
+    ///
+    /// @param brokers `host:port` of each node
+    public record Access(Credentials root, List<String> brokers) {}
+
+    /// Empty if no cluster is running.
+    public Optional<Access> access(Path data) {
         DataDirectory directory = new DataDirectory(data);
         return asked(() -> LocalSupervisor.find(directory)
                 .map(SupervisorClient::status)
                 .filter(SupervisorStatus::running)
-                .map(status -> running(directory, status.api(), status.nodes().size())));
+                .map(status -> new Access(
+                        rootCredentials(directory, status.api()),
+                        status.nodes().stream().map(SupervisorStatus.Node::client).toList())));
     }
 
     @Override
@@ -135,13 +147,12 @@ public final class SupervisedCluster implements LocalCluster {
                 .build();
     }
 
-    private static Running running(DataDirectory data, String api, int nodes) {
+    private static Credentials rootCredentials(DataDirectory data, String api) {
         dev.stationmaster.desktop.cluster.Credentials kept = dev.stationmaster.desktop.cluster.Credentials.read(data)
                 .orElseThrow(() -> LinkException.refused(
                         "SM-CREDENTIALS",
                         "the cluster in " + data + " is running, but its credentials cannot be read"));
-        return new Running(
-                data.root(), nodes, new Credentials(URI.create(api), kept.rootUser(), kept.rootPassword(), kept.tls()));
+        return new Credentials(URI.create(api), kept.rootUser(), kept.rootPassword(), kept.tls());
     }
 
     private static <T> T asked(Callable<T> question) {

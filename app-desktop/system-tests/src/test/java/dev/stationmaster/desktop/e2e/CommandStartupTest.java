@@ -9,22 +9,40 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// What short commands must not initialize, because it would take longer than their work.
 @NeedsPosix
 @UsesSharedClusters
 class CommandStartupTest {
+    private static final List<String> NEVER_NEEDED = List.of(
+            "sun.security.ssl.SSLContextImpl",
+            "sun.nio.ch.Poller",
+            "dev.stationmaster.desktop.cli.BackupCommand");
+
     private final RunningCluster cluster = SharedClusters.singleNode();
 
     @TempDir
     Path directory;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"status", "produce command-startup message"})
-    void aCommandStartsNeitherTlsNorThePollerOfVirtualThreads(String arguments) throws IOException {
+    @Test
+    void statusLoadsNoBrokerClient() throws IOException {
+        List<String> classes = loadedClasses("status");
+
+        assertThat(classes).contains("java.net.http.HttpClient").doesNotContain("io.nats.client.Nats");
+        assertThat(classes).doesNotContainAnyElementsOf(NEVER_NEEDED);
+    }
+
+    @Test
+    void produceLoadsNoHttpClient() throws IOException {
+        List<String> classes = loadedClasses("produce command-startup message");
+
+        assertThat(classes).contains("io.nats.client.Nats").doesNotContain("java.net.http.HttpClient");
+        assertThat(classes).doesNotContainAnyElementsOf(NEVER_NEEDED);
+    }
+
+    private List<String> loadedClasses(String arguments) throws IOException {
         Path log = directory.resolve("classes.log");
         // Without the launcher script, since all classes of an AOT cache count as loaded.
         List<String> command = new ArrayList<>(List.of(
@@ -40,8 +58,8 @@ class CommandStartupTest {
         Product.Result result = Product.run(Duration.ofMinutes(2), command);
 
         assertThat(result.exit()).as(result.err()).isZero();
-        assertThat(Files.readAllLines(log).stream().map(line -> line.split(" ", 2)[0]))
-                .contains("java.net.http.HttpClient")
-                .doesNotContain("sun.security.ssl.SSLContextImpl", "sun.nio.ch.Poller");
+        return Files.readAllLines(log).stream()
+                .map(line -> line.split(" ", 2)[0])
+                .toList();
     }
 }

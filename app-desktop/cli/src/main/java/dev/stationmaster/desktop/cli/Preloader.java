@@ -1,0 +1,44 @@
+package dev.stationmaster.desktop.cli;
+
+import dev.stationmaster.desktop.cluster.Credentials;
+import dev.stationmaster.engine.contract.NodeHealth;
+import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.contract.AttentionView;
+import dev.stationmaster.gateway.contract.SupervisorStatus;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.core.JacksonException;
+
+/// Initializes Jackson in the background while picocli parses the arguments. Each takes about a third of a short
+/// command's time, with work that an AOT cache does not hold. No command depends on the result.
+final class Preloader {
+    private Preloader() {}
+
+    static void start(String command) {
+        Thread.ofPlatform().daemon().name("preloader").start(() -> preload(command));
+    }
+
+    private static void preload(String command) {
+        prepareReading(Credentials.class);
+        var _ = Json.bytes(Map.of("", ""));
+        if (List.of("up", "run", "broker", "node", "gateway").contains(command)) {
+            return;
+        }
+        prepareReading(SupervisorStatus.class);
+        prepareReading(SupervisorStatus.Node.class);
+        prepareReading(SupervisorStatus.Service.class);
+        if (command.equals("status")) {
+            prepareReading(NodeHealth.class);
+            prepareReading(AttentionView.class);
+        }
+    }
+
+    /// Jackson generates the code that calls a constructor only when it first reads a value.
+    private static void prepareReading(Class<?> type) {
+        try {
+            var _ = Json.mapper().readValue("{}", type);
+        } catch (JacksonException _) {
+            // The constructor was called, and rejected the missing fields.
+        }
+    }
+}
