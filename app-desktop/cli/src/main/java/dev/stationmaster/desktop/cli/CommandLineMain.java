@@ -117,6 +117,11 @@ public final class CommandLineMain extends CommandGroup {
     }
 
     private static int execute(ParseResult parsed) {
+        for (ParseResult level = parsed; level != null; level = level.subcommand()) {
+            if (level.isUsageHelpRequested()) {
+                CommandHelp.install(level.commandSpec().commandLine());
+            }
+        }
         Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
         if (helpExitCode != null) {
             return helpExitCode;
@@ -131,7 +136,9 @@ public final class CommandLineMain extends CommandGroup {
 
     /// All commands, configured for parsing.
     static CommandLine commandLine() {
-        return configure(new CommandLine(new CommandLineMain()));
+        CommandLine line = configure(new CommandLine(new CommandLineMain()));
+        CommandHelp.install(line);
+        return line;
     }
 
     /// Only the command that the first argument names, if any. Picocli builds the options of every subcommand up
@@ -182,12 +189,10 @@ public final class CommandLineMain extends CommandGroup {
     }
 
     private static CommandLine configure(CommandLine line) {
-        line.setExpandAtFiles(false)
+        return line.setExpandAtFiles(false)
                 .setPosixClusteredShortOptionsAllowed(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .registerConverter(Path.class, new PathWord());
-        CommandHelp.install(line);
-        return line;
     }
 
     /// What a program reads on stdout instead of an answer.

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.Credentials;
+import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.contract.AttentionView;
@@ -9,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
 
-/// Initializes Jackson in the background while picocli parses the arguments. Each takes about a third of a short
-/// command's time, with work that an AOT cache does not hold. No command depends on the result.
+/// Initializes Jackson and the texts in the background while picocli parses the arguments, which takes about as long.
+/// An AOT cache holds neither's work. No command depends on the result.
 final class Preloader {
     private Preloader() {}
 
@@ -30,6 +31,7 @@ final class Preloader {
         if (command.equals("status")) {
             prepareReading(NodeHealth.class);
             prepareReading(AttentionView.class);
+            var _ = Texts.t("attention.none");
         }
     }
 
