@@ -62,6 +62,11 @@ public final class Worker implements AutoCloseable {
         void run(T work) throws InterruptedException;
     }
 
+    /// Waits between two turns.
+    public interface Pause {
+        void await() throws InterruptedException;
+    }
+
     private interface Loop {
         void run(Worker worker);
     }
@@ -91,11 +96,16 @@ public final class Worker implements AutoCloseable {
             throw new IllegalArgumentException(
                     "interval of task '" + name + "' is " + pause + ", below the minimum of 1 ms");
         }
-        Duration[] next = {first};
+        return paced(name, first, () -> Thread.sleep(pause), turn);
+    }
+
+    /// As [#every], with pauses of varying length.
+    public static Worker paced(String name, Duration first, Pause pause, Runnable turn) {
+        Pause[] next = {() -> Thread.sleep(first)};
         return of(
                 name,
                 () -> {
-                    Thread.sleep(next[0]);
+                    next[0].await();
                     next[0] = pause;
                     return pause;
                 },

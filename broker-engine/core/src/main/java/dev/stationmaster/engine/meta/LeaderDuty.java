@@ -11,13 +11,18 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderDuty implements MetaMachine.Leading {
     private final String name;
     private final Duration first;
-    private final Duration pause;
+    private final Worker.Pause pause;
     private final Supplier<Runnable> duty;
     private @Nullable Worker worker;
 
     /// @param first pause before the first turn
     /// @param duty gives a turn's work, made anew each time that this node begins to lead
     public LeaderDuty(String name, Duration first, Duration pause, Supplier<Runnable> duty) {
+        this(name, first, () -> Thread.sleep(pause), duty);
+    }
+
+    /// With pauses of varying length.
+    public LeaderDuty(String name, Duration first, Worker.Pause pause, Supplier<Runnable> duty) {
         this.name = name;
         this.first = first;
         this.pause = pause;
@@ -27,7 +32,7 @@ public final class LeaderDuty implements MetaMachine.Leading {
     @Override
     public synchronized void start() {
         stop();
-        worker = Worker.every(name, first, pause, duty.get()).start();
+        worker = Worker.paced(name, first, pause, duty.get()).start();
     }
 
     @Override

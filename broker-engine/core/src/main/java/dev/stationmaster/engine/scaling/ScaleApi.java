@@ -30,7 +30,7 @@ public final class ScaleApi {
         this.groups = groups;
         TopologyExchange exchange = new TopologyExchange(node, groups.peers(), local);
         Drain drain = new Drain(moves);
-        this.driver = new ScaleDriver(store, local, exchange, drain, groups.features());
+        this.driver = new ScaleDriver(store, local, exchange, drain, groups.features(), groups.idle());
         this.requests = new ScaleRequests(groups, store, exchange, driver, drain);
     }
 

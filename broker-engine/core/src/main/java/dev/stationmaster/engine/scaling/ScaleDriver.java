@@ -6,6 +6,7 @@ import dev.stationmaster.engine.group.Topology;
 import dev.stationmaster.engine.meta.LeaderDuty;
 import dev.stationmaster.engine.meta.TopologyStore;
 import dev.stationmaster.engine.scaling.TopologyExchange.Progress;
+import dev.stationmaster.engine.worker.IdleDetector;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,13 +18,15 @@ import org.slf4j.LoggerFactory;
 final class ScaleDriver {
     private static final Logger LOG = LoggerFactory.getLogger(ScaleDriver.class);
     private static final Duration PERIOD = Duration.ofMillis(200);
+    private static final Duration IDLE_PERIOD = Duration.ofSeconds(10);
 
     private final TopologyStore store;
     private final LocalTopology local;
     private final TopologyExchange exchange;
     private final Drain drain;
     private final FeatureLevel features;
-    private final LeaderDuty duty = new LeaderDuty("scaling", Duration.ZERO, PERIOD, () -> this::turn);
+    private final IdleDetector idle;
+    private final LeaderDuty duty = new LeaderDuty("scaling", Duration.ZERO, this::pause, () -> this::turn);
 
     /// What the last turn found.
     private volatile Remaining remaining = Remaining.UNKNOWN;
@@ -34,12 +37,18 @@ final class ScaleDriver {
     private volatile long settledEpoch;
 
     ScaleDriver(
-            TopologyStore store, LocalTopology local, TopologyExchange exchange, Drain drain, FeatureLevel features) {
+            TopologyStore store,
+            LocalTopology local,
+            TopologyExchange exchange,
+            Drain drain,
+            FeatureLevel features,
+            IdleDetector idle) {
         this.store = store;
         this.local = local;
         this.exchange = exchange;
         this.drain = drain;
         this.features = features;
+        this.idle = idle;
     }
 
     LeaderDuty duty() {
@@ -59,6 +68,11 @@ final class ScaleDriver {
 
     Remaining remaining(Topology topology) {
         return remainingEpoch == topology.epoch() ? remaining : Remaining.UNKNOWN;
+    }
+
+    /// A new topology arrives as an entry of the meta group, which ends an idle period.
+    private void pause() throws InterruptedException {
+        idle.pause(PERIOD, topology().epoch() == settledEpoch ? IDLE_PERIOD : PERIOD);
     }
 
     private void turn() {

@@ -13,6 +13,8 @@ import dev.stationmaster.engine.replication.LogProblem;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.time.WallClock;
+import dev.stationmaster.engine.worker.IdleDetector;
+import dev.stationmaster.engine.worker.Worker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +22,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +32,10 @@ import org.jspecify.annotations.Nullable;
 /// Assesses the health of this node. Thread-safe.
 ///
 /// Lag is measured between assessments (see [SyncTracker]), so [#assess] must be called every [#INTERVAL] even if
-/// nobody asks for the result.
+/// nobody asks for the result, unless the node is idle.
 public final class HealthMonitor {
     public static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(3);
 
     /// Kinds of problems, the most severe first.
     private static final List<String> SEVERITY = List.of(
@@ -78,9 +83,31 @@ public final class HealthMonitor {
         this.ticker = ticker;
     }
 
+    /// Starts the periodic assessments. A replica that lags or is unhealthy keeps the node from becoming idle.
+    public Worker start(IdleDetector idle, Consumer<NodeHealth> onAssessed) {
+        Runnable turn = () -> {
+            NodeHealth health = assess();
+            if (!health.replicas().stream().allMatch(HealthMonitor::isCaughtUp)) {
+                idle.onActivity();
+            }
+            onAssessed.accept(health);
+        };
+        return Worker.paced("health monitor", Duration.ZERO, () -> idle.pause(INTERVAL, IDLE_INTERVAL), turn)
+                .start();
+    }
+
+    private static boolean isCaughtUp(Replica replica) {
+        return replica.state().equals(Replica.IN_SYNC) && Objects.equals(replica.lag(), 0L);
+    }
+
     public NodeHealth assess() {
+        return assess(groups.status());
+    }
+
+    /// @param held the current result of [GroupHost#status]
+    NodeHealth assess(List<GroupStatus> held) {
         Map<GroupId, GroupStatus> statuses = new HashMap<>();
-        groups.status().forEach(status -> statuses.put(status.group(), status));
+        held.forEach(status -> statuses.put(status.group(), status));
         List<Finding> problems = new ArrayList<>();
         List<Replica> replicas = new ArrayList<>();
         for (GroupId group : groups.groups()) {

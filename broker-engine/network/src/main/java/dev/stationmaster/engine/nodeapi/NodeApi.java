@@ -138,8 +138,8 @@ public final class NodeApi {
         own.put("memoryRefusal", groups.memory().problem());
         own.put("memoryRefusals", groups.memory().refusals());
         own.put("diskFull", groups.isDiskFull(config.node()));
-        own.set("health", JSON.valueToTree(health.assess()));
         List<GroupStatus> held = groups.status();
+        own.set("health", JSON.valueToTree(health.assess(held)));
         ArrayNode lost = own.putArray("lostMessages");
         for (GroupStatus status : held) {
             List<RepairStatus.LostMessage> all = status.repair().lost();

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.replication.ReplicatedLogs;
 import dev.stationmaster.engine.replication.local.LocalLogs;
 import dev.stationmaster.engine.replication.ratis.RatisLogs;
+import dev.stationmaster.engine.worker.IdleDetector;
 import dev.stationmaster.engine.worker.Worker;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +27,7 @@ public final class GroupLogs implements ReplicatedLogs {
     private final NodeMetrics metrics;
     private volatile DiskIds diskIds = DiskIds.UNKNOWN;
     private volatile @Nullable HeartbeatChannel heartbeats;
+    private volatile IdleDetector idle = IdleDetector.neverIdle();
     private volatile @Nullable RatisLogs raft;
 
     /// Guarded by `this`.
@@ -63,6 +65,11 @@ public final class GroupLogs implements ReplicatedLogs {
     }
 
     @Override
+    public void backOffWhileIdle(IdleDetector detector) {
+        idle = detector;
+    }
+
+    @Override
     public synchronized void setNodes(List<NodeConfig.Member> members) {
         nodes = members;
         RatisLogs running = raft;
@@ -87,6 +94,7 @@ public final class GroupLogs implements ReplicatedLogs {
         if (running == null) {
             running = new RatisLogs(config, metrics);
             running.lookUpDisksWith(diskIds);
+            running.backOffWhileIdle(idle);
             HeartbeatChannel channel = heartbeats;
             if (channel != null) {
                 running.mergeHeartbeatsOver(channel);

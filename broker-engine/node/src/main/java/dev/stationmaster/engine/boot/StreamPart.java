@@ -369,11 +369,7 @@ final class StreamPart {
     private void monitorHealth() {
         FollowerReports reports = first.followerReports();
         reports.serve(groups().peers());
-        Runnable assess = () -> reports.send(health.assess(), groups());
-        started.add(
-                "health monitor",
-                Worker.every("health monitor", Duration.ZERO, HealthMonitor.INTERVAL, assess)
-                        .start());
+        started.add("health monitor", health.start(groups().idle(), assessed -> reports.send(assessed, groups())));
     }
 
     /// What keeps this node from being healthy, beside its replicas and its disk.

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.group;
 
 import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.time.WallClock;
+import dev.stationmaster.engine.worker.IdleDetector;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ final class ClusterClock {
     private static final long JUMP_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long SETTLE_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long IDLE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1900);
     private static final long URGENT_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(90);
 
     /// Counted from the request, so it also bounds the round trip and with it the error of a sample.
@@ -43,6 +45,7 @@ final class ClusterClock {
     private final PeerRpc rpc;
     private final Supplier<List<Integer>> otherNodes;
     private final Ticker ticker;
+    private final IdleDetector idle;
     private final Map<Integer, Sample> samples = new ConcurrentHashMap<>();
     private volatile WallClock wallClock;
     private volatile Agreement agreement;
@@ -51,6 +54,12 @@ final class ClusterClock {
     private long polledTicks;
 
     ClusterClock(PeerRpc rpc, Supplier<List<Integer>> otherNodes, Ticker ticker, WallClock wallClock) {
+        this(rpc, otherNodes, ticker, wallClock, IdleDetector.neverIdle());
+    }
+
+    ClusterClock(
+            PeerRpc rpc, Supplier<List<Integer>> otherNodes, Ticker ticker, WallClock wallClock, IdleDetector idle) {
+        this.idle = idle;
         this.rpc = rpc;
         this.otherNodes = otherNodes;
         this.ticker = ticker;
@@ -122,10 +131,11 @@ final class ClusterClock {
         return measured == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(-measured);
     }
 
-    /// Asks the other nodes when that is due. Called by one thread, at least ten times a second.
+    /// Asks the other nodes when that is due. Called by one thread, ten times a second unless idle.
     void turn() {
         long now = ticker.nanos();
-        if (now - polledTicks < (agreement.offsetNanos() == UNKNOWN ? URGENT_POLL_NANOS : POLL_NANOS)) {
+        long period = idle.isIdle() ? IDLE_POLL_NANOS : POLL_NANOS;
+        if (now - polledTicks < (agreement.offsetNanos() == UNKNOWN ? URGENT_POLL_NANOS : period)) {
             return;
         }
         polledTicks = now;
@@ -164,6 +174,7 @@ final class ClusterClock {
         if (hasJumped(known, boot)) {
             samples.clear();
             agreement = initialAgreement();
+            idle.onActivity();
         } else {
             agreement = new Agreement(boot, known.sinceTicks(), known.offsetNanos());
         }

@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 final class DiskSpace {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long AMPLE_BYTES = 1L << 30;
 
     private final Path directory;
     private final DiskUsage usage;
@@ -48,6 +49,11 @@ final class DiskSpace {
     /// Whether the volume is full or the [DiskLimit] is reached.
     boolean isFull() {
         return full || atLimit;
+    }
+
+    /// Whether the volume is full, or another program could fill it within about a second.
+    boolean isNearlyFull() {
+        return isFull() || spareBytes < AMPLE_BYTES;
     }
 
     boolean isVolumeFull() {

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.group;
 
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.ReplicatedLog;
+import dev.stationmaster.engine.worker.IdleDetector;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -22,12 +23,14 @@ import org.slf4j.LoggerFactory;
 final class DivergenceCheck {
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceCheck.class);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(30);
     private static final Duration CONFIRMATION_DELAY = Duration.ofMillis(500);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final GroupId group;
     private final PeerRpc peers;
     private final LocalReplica replica;
+    private final IdleDetector idle;
     private final String method;
 
     /// A node stays in here while it is unreachable.
@@ -38,6 +41,10 @@ final class DivergenceCheck {
 
     /// How many the replica had when the last round began; a snapshot voids all earlier findings.
     private long snapshotsInstalled;
+    /// The applied index at the start of the last round.
+    private long comparedIndex;
+    /// Whether all other replicas were equal in the last round, and the node has been idle since its start.
+    private boolean verified;
 
     private record Round(CompletableFuture<HashReport> own, Map<Integer, CompletableFuture<HashReport>> others) {
         boolean isDone() {
@@ -45,7 +52,8 @@ final class DivergenceCheck {
         }
     }
 
-    DivergenceCheck(GroupId group, PeerRpc peers, LocalReplica replica) {
+    DivergenceCheck(GroupId group, PeerRpc peers, LocalReplica replica, IdleDetector idle) {
+        this.idle = idle;
         this.group = group;
         this.peers = peers;
         this.replica = replica;
@@ -78,6 +86,7 @@ final class DivergenceCheck {
     }
 
     void turn(long nowNanos) {
+        verified &= idle.isIdle();
         Round current = round;
         boolean due = nowNanos - dueNanos >= 0;
         if (current != null && (due || current.isDone())) {
@@ -85,14 +94,23 @@ final class DivergenceCheck {
             dueNanos = nowNanos + INTERVAL.toNanos();
             if (current.own().state() == Future.State.SUCCESS) {
                 evaluate(current, nowNanos);
+            } else {
+                verified = false;
             }
-        } else if (due && replica.loop() != null) {
+        } else if (due && replica.loop() != null && !maySkip(nowNanos)) {
             dueNanos = nowNanos + TIMEOUT.toNanos();
             begin();
         }
     }
 
+    /// A replica's hashes change only with an entry, or when it is reopened, upon which it compares them itself.
+    private boolean maySkip(long nowNanos) {
+        return verified && comparedIndex == replica.appliedIndex() && nowNanos - dueNanos < IDLE_INTERVAL.toNanos();
+    }
+
     private void begin() {
+        verified = idle.isIdle();
+        comparedIndex = replica.appliedIndex();
         long installed = replica.health().status().snapshotsInstalled();
         if (installed != snapshotsInstalled) {
             snapshotsInstalled = installed;
@@ -122,6 +140,10 @@ final class DivergenceCheck {
                 }
             }
         });
+        verified &= equal.size() == finished.others().size();
+        if (!different.isEmpty()) {
+            idle.onActivity();
+        }
         boolean confirmed = !differing.isEmpty();
         differing.addAll(different.keySet());
         differing.removeAll(equal);

@@ -40,7 +40,6 @@ final class GroupCheckpoints {
     private static final int FIRST_IMAGE_VERSION = 1;
 
     private static final long NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final GroupLoop loop;
     private final CheckpointFile file;
@@ -146,16 +145,19 @@ final class GroupCheckpoints {
         begin();
     }
 
-    void scheduleCheck() {
-        loop.schedule(CHECK_NANOS, () -> {
-            scheduleCheck();
-            checkpointBytes = retention.checkpointBytes();
-            boolean changed = !loop.appliedPosition().equals(positionAtLast);
-            if (requested || (changed && loop.ticker() - ticksAtLast >= NANOS)) {
-                begin();
-            }
-            forget();
-        });
+    /// Whether a later [#check] will begin a checkpoint even if nothing more is applied.
+    boolean isPending() {
+        return requested || !loop.appliedPosition().equals(positionAtLast);
+    }
+
+    /// Begins a checkpoint that is due, and purges the log. Called periodically.
+    void check() {
+        checkpointBytes = retention.checkpointBytes();
+        boolean changed = !loop.appliedPosition().equals(positionAtLast);
+        if (requested || (changed && loop.ticker() - ticksAtLast >= NANOS)) {
+            begin();
+        }
+        forget();
     }
 
     /// The log is closed: writes a checkpoint now, or after the one that is under way; `then` runs on the loop.

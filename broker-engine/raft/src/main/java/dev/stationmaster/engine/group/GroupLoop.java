@@ -14,6 +14,7 @@ import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.time.SuspendAwareTicker;
 import dev.stationmaster.engine.time.Ticker;
+import dev.stationmaster.engine.worker.IdleDetector;
 import dev.stationmaster.engine.worker.Worker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,6 +37,8 @@ import org.slf4j.LoggerFactory;
 final class GroupLoop implements LogReplica, GroupScope {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLoop.class);
     private static final long TICK_NANOS = 250_000_000L;
+    private static final long CHECKPOINT_CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long IDLE_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long HAND_OVER_MILLIS = 3000;
 
     private final GroupId group;
@@ -54,6 +57,9 @@ final class GroupLoop implements LogReplica, GroupScope {
     private final LoopListener listener;
     private final GroupRuntime runtime;
     private final Ticker ticker;
+    private final IdleDetector idle;
+    private final RepeatingTimer ticks;
+    private final RepeatingTimer checkpointChecks;
 
     /// Set once by [#attach].
     private volatile @Nullable ReplicatedLog log;
@@ -80,6 +86,7 @@ final class GroupLoop implements LogReplica, GroupScope {
         this.node = node;
         this.groupOfOne = groupOfOne;
         this.listener = listener;
+        this.idle = listener.idle();
         // The factory may already use this scope.
         this.events = new EventLoop(group, ticker, new EventHandler());
         this.leadership = new Leadership(group, node, events);
@@ -90,9 +97,17 @@ final class GroupLoop implements LogReplica, GroupScope {
         this.hashes = new HashSampler(this, machine, applier.hash());
         this.retention = listener.newLogRetention();
         this.checkpoints = new GroupCheckpoints(this, directory, machine, sessions, applier, checkpointer, retention);
+        this.ticks = new RepeatingTimer(events, this::tickPeriodNanos, this::tick);
+        this.checkpointChecks = new RepeatingTimer(events, this::checkpointCheckPeriodNanos, checkpoints::check);
+        idle.onActivity();
+        resumeTimers();
+    }
+
+    /// Returns the periodic tasks to their usual periods when the node is no longer idle. From any thread.
+    void resumeTimers() {
         events.execute(() -> {
-            scheduleTick();
-            checkpoints.scheduleCheck();
+            ticks.restart();
+            checkpointChecks.restart();
         });
     }
 
@@ -141,12 +156,19 @@ final class GroupLoop implements LogReplica, GroupScope {
     }
 
     @Override
+    public void onActivity() {
+        idle.onActivity();
+    }
+
+    @Override
     public void onEntry(Position position, ByteBuffer header, Payloads payload, Runnable done) {
+        idle.onActivity();
         events.submit(new Item.Entry(position, header, payload, done));
     }
 
     @Override
     public void onIndex(Position position) {
+        idle.onActivity();
         events.executeAfterEntries(() -> {
             if (!broken && position.index() > applied.index()) {
                 applied = position;
@@ -156,11 +178,13 @@ final class GroupLoop implements LogReplica, GroupScope {
 
     @Override
     public void onLeaderReady(long term) {
+        idle.onActivity();
         events.execute(() -> leaderReady(term));
     }
 
     @Override
     public void onLeaderLost() {
+        idle.onActivity();
         events.execute(this::leaderLost);
     }
 
@@ -331,6 +355,7 @@ final class GroupLoop implements LogReplica, GroupScope {
     public void requestCheckpoint() {
         assert events.inLoop();
         checkpoints.request();
+        idle.onActivity();
     }
 
     @Override
@@ -509,6 +534,7 @@ final class GroupLoop implements LogReplica, GroupScope {
         }
         applied = entry.position();
         lastEntryTicks = ticker.nanos();
+        idle.onActivity();
         hashes.onApplied();
         checkpoints.onApplied(entry.bytes());
         reportHeap(machine.heapBytes());
@@ -536,27 +562,40 @@ final class GroupLoop implements LogReplica, GroupScope {
         machine.onLeaderLost();
     }
 
+    private long checkpointCheckPeriodNanos() {
+        return idle.isIdle() && !checkpoints.isPending() ? IDLE_PERIOD_NANOS : CHECKPOINT_CHECK_NANOS;
+    }
+
+    /// An idle leader still ticks when the next expiry is due.
+    private long tickPeriodNanos() {
+        if (!idle.isIdle() || broken || events.isHolding()) {
+            return TICK_NANOS;
+        }
+        if (!leadership.isLeader()) {
+            return IDLE_PERIOD_NANOS;
+        }
+        long now = clock.now();
+        return Math.clamp(machine.nextDueNanos(), now + TICK_NANOS, now + IDLE_PERIOD_NANOS) - now;
+    }
+
     /// Where something is due by age and no entry moves group time, an empty one does. Also notices a leadership that
     /// ended without a word.
-    private void scheduleTick() {
-        events.schedule(TICK_NANOS, () -> {
-            scheduleTick();
-            ReplicatedLog open = log;
-            if (open == null || broken) {
-                return;
-            }
-            if (leadership.isLeader() && !open.isLeaderReady()) {
-                leaderLost();
-            } else if (!leadership.isLeader() && open.isLeaderReady()) {
-                // What was committed before may still wait in the queue.
-                onLeaderReady(open.term());
-            }
-            hashes.maybeProposeStart();
-            boolean quiet = ticker.nanos() - lastEntryTicks >= TICK_NANOS;
-            if (leadership.isLeader() && quiet && clock.needsTick(applier.time(), machine.nextDueNanos())) {
-                leadership.proposeEmptyEntry();
-            }
-        });
+    private void tick() {
+        ReplicatedLog open = log;
+        if (open == null || broken) {
+            return;
+        }
+        if (leadership.isLeader() && !open.isLeaderReady()) {
+            leaderLost();
+        } else if (!leadership.isLeader() && open.isLeaderReady()) {
+            // What was committed before may still wait in the queue.
+            onLeaderReady(open.term());
+        }
+        hashes.maybeProposeStart();
+        boolean quiet = ticker.nanos() - lastEntryTicks >= TICK_NANOS;
+        if (leadership.isLeader() && quiet && clock.needsTick(applier.time(), machine.nextDueNanos())) {
+            leadership.proposeEmptyEntry();
+        }
     }
 
     private void stopBroken(String reason) {

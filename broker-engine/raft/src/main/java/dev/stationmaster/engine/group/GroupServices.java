@@ -5,6 +5,7 @@ import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.origin.OriginPump;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.ReplicatedLogs;
+import dev.stationmaster.engine.worker.IdleDetector;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,6 +32,7 @@ record GroupServices(
         PeerDamage peerDamage,
         ClusterClock clock,
         OriginPump pump,
+        IdleDetector idle,
         Checkpointer checkpointer,
         AtomicLong waitingBytes,
         DiskRoom room,

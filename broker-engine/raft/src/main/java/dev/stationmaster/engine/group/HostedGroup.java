@@ -12,6 +12,7 @@ import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogProblem;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.time.WallClock;
+import dev.stationmaster.engine.worker.IdleDetector;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -272,6 +273,9 @@ final class HostedGroup implements LocalReplica.Host {
 
     void request(GroupRequest request, int fromNode) {
         parked.offer(request, fromNode, System.nanoTime(), this::trySend);
+        if (!parked.isEmpty()) {
+            idle().onActivity();
+        }
     }
 
     private boolean trySend(GroupRequest request, int notTo) {
@@ -282,6 +286,21 @@ final class HostedGroup implements LocalReplica.Host {
         int leader = leader();
         boolean elsewhere = leader != 0 && leader != config.node() && leader != notTo;
         return elsewhere && node.transport().sendRequest(leader, id, request);
+    }
+
+    @Override
+    public IdleDetector idle() {
+        return node.idle();
+    }
+
+    /// Whether the group has a leader, and this node has nothing to retry or repair in it.
+    boolean isSettled() {
+        return leader() != 0
+                && parked.isEmpty()
+                && replicas.joining().isEmpty()
+                && replicas.leaving().isEmpty()
+                && !replica.health().isDamaged()
+                && !replica.isStopped();
     }
 
     void turn() {
@@ -313,6 +332,7 @@ final class HostedGroup implements LocalReplica.Host {
             toldTerm = term;
         }
         pause.onLeader(leader, term, System.nanoTime());
+        idle().onActivity();
         node.onLeader().onLeader(id, term, leader);
     }
 
@@ -320,6 +340,7 @@ final class HostedGroup implements LocalReplica.Host {
     public void onPassedOn(GroupRequest request) {
         // Not at once: this node may not have noticed yet that it leads no more.
         parked.offer(request, 0, System.nanoTime(), (one, notTo) -> false);
+        idle().onActivity();
     }
 
     @Override
@@ -396,6 +417,7 @@ final class HostedGroup implements LocalReplica.Host {
     @Override
     public void onBroken(GroupId group, String reason) {
         replica.onStopped(reason);
+        idle().onActivity();
         node.onBroken().accept(group, reason);
     }
 

@@ -32,7 +32,7 @@ final class LocalReplica implements ReplicaRecovery.Replica {
     private final PeerRpc peers;
     private final Checkpointer checkpointer;
     private final Host host;
-    private final ReplicaHealth health = new ReplicaHealth();
+    private final ReplicaHealth health;
     private final Path directory;
     private final StagedFiles staged;
     private final SnapshotSource snapshots;
@@ -70,6 +70,7 @@ final class LocalReplica implements ReplicaRecovery.Replica {
             Checkpointer checkpointer,
             Host host) {
         this.id = id;
+        this.health = new ReplicaHealth(host.idle()::onActivity);
         this.config = config;
         this.factory = factory;
         this.logs = logs;
@@ -80,7 +81,7 @@ final class LocalReplica implements ReplicaRecovery.Replica {
         this.staged = new StagedFiles(directory);
         this.snapshots = new SnapshotSource(id, directory, logs, health, () -> loop);
         this.divergedCopies = new DivergedCopies(id, config.directory(), directory, health);
-        this.divergenceCheck = new DivergenceCheck(id, peers, this);
+        this.divergenceCheck = new DivergenceCheck(id, peers, this, host.idle());
         this.recovery = new ReplicaRecovery(id, this, health, peers, logs, staged, divergedCopies);
         this.checkpointScrub = new CheckpointScrub(
                 directory, health, checkpointer, config.timeouts().scrubInterval());

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.group;
 
 import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.replication.GroupId;
+import dev.stationmaster.engine.worker.IdleDetector;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -18,6 +19,10 @@ interface LoopListener {
     /// See [GroupScope#spareDiskBytes].
     default long spareDiskBytes() {
         return Long.MAX_VALUE;
+    }
+
+    default IdleDetector idle() {
+        return IdleDetector.neverIdle();
     }
 
     default NodeMetrics metrics() {

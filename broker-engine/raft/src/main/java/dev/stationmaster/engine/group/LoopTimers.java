@@ -57,14 +57,14 @@ final class LoopTimers {
         }
     }
 
-    /// Nanoseconds until the next is due, at most one second.
+    /// Nanoseconds until the next is due, at most five seconds.
     long nanosToNext(long ticks) {
         Delayed first = queue.peek();
         while (first != null && first.task == null) {
             queue.poll();
             first = queue.peek();
         }
-        long most = TimeUnit.SECONDS.toNanos(1);
+        long most = TimeUnit.SECONDS.toNanos(5);
         return first == null ? most : Math.clamp(first.dueTicks - ticks, 0, most);
     }
 }

@@ -16,6 +16,7 @@ import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.replication.ReplicatedLogs;
 import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.time.WallClock;
+import dev.stationmaster.engine.worker.IdleDetector;
 import dev.stationmaster.engine.worker.TimedStep;
 import dev.stationmaster.engine.worker.Worker;
 import java.time.Duration;
@@ -63,7 +64,8 @@ public final class NodeGroups implements GroupHost {
     /// Replaced as a whole when the cluster is scaled.
     private volatile Map<GroupId, HostedGroup> groups = Map.of();
 
-    private final OriginPump pump = new OriginPump(Ticker.system());
+    private final IdleDetector idle = new IdleDetector(this::resumeTimers);
+    private final OriginPump pump = new OriginPump(Ticker.system(), idle);
     private final Checkpointer checkpointer = new Checkpointer();
     private final AtomicLong waitingBytes = new AtomicLong();
     /// Written by the pump: commands wait long though their leaders are known.
@@ -121,7 +123,7 @@ public final class NodeGroups implements GroupHost {
         this.peers = new PeerRpc(transport);
         this.memory = new MemoryAdmission(config, this::nodes, peers, Ticker.system());
         this.peerDamage = new PeerDamage(peers, Ticker.system(), this::damagedGroups);
-        this.clock = new ClusterClock(peers, this::otherNodes, Ticker.system(), WallClock.system());
+        this.clock = new ClusterClock(peers, this::otherNodes, Ticker.system(), WallClock.system(), idle);
         this.services = new GroupServices(
                 config,
                 this::nodes,
@@ -135,6 +137,7 @@ public final class NodeGroups implements GroupHost {
                 peerDamage,
                 clock,
                 pump,
+                idle,
                 checkpointer,
                 waitingBytes,
                 room,
@@ -178,6 +181,7 @@ public final class NodeGroups implements GroupHost {
         groups = groupsOf(next);
         groups.forEach((id, group) -> group.setReplicas(next.replicas(id)));
         layout = next;
+        idle.onActivity();
         pump.replaceOrigins(origins());
         if (diskSpace != null) {
             own.forEach(this::openWhileRunning);
@@ -239,6 +243,7 @@ public final class NodeGroups implements GroupHost {
         onDisk(config.node(), disk.isFull());
         logs.lookUpDisksWith(DiskIdExchange.serve(config, peers, () -> members(GroupId.META)));
         logs.mergeHeartbeatsOver(new LinkHeartbeatChannel(peers, features));
+        logs.backOffWhileIdle(idle);
         logs.start();
         checkpointer.start();
         for (GroupId group : layout.groupsOf(config.node())) {
@@ -302,6 +307,11 @@ public final class NodeGroups implements GroupHost {
                 .map(NodeConfig.Member::node)
                 .filter(node -> node != config.node())
                 .toList();
+    }
+
+    /// Whether these groups are idle: no entries, elections, repairs or changes of links.
+    public IdleDetector idle() {
+        return idle;
     }
 
     public NodeMetrics metrics() {
@@ -491,6 +501,7 @@ public final class NodeGroups implements GroupHost {
     @Override
     public void onLinkUp(int node) {
         room.setAway(node, false);
+        idle.onActivity();
         groups.values().forEach(group -> group.onLinkUp(node));
         pump.execute(now -> groups.values().forEach(group -> group.origin().resend(now)));
     }
@@ -498,6 +509,7 @@ public final class NodeGroups implements GroupHost {
     @Override
     public void onLinkDown(int node) {
         room.setAway(node, true);
+        idle.onActivity();
         groups.values().forEach(group -> group.linkDown(node));
         pump.execute(now -> groups.values().forEach(group -> group.origin().resend(now)));
     }
@@ -512,6 +524,7 @@ public final class NodeGroups implements GroupHost {
     public void onDisk(int node, boolean full) {
         boolean before = room.isFull(node);
         room.set(node, full);
+        idle.onActivity();
         if (node == config.node() && before != full) {
             diskListeners.forEach(listener -> listener.accept(full));
         }
@@ -559,6 +572,24 @@ public final class NodeGroups implements GroupHost {
         clock.turn();
         groups.values().forEach(HostedGroup::turn);
         resume();
+        idle.update(System.nanoTime(), this::isSettled);
+    }
+
+    private boolean isSettled() {
+        DiskSpace disk = diskSpace;
+        return waitingBytes.get() == 0
+                && disk != null
+                && !disk.isNearlyFull()
+                && !memory.isUnderPressure()
+                && clock.agreedNanos() != ClusterClock.UNKNOWN
+                && clock.agrees()
+                && groups.values().stream().allMatch(HostedGroup::isSettled);
+    }
+
+    private void resumeTimers() {
+        pump.execute(_ -> groups.values().stream()
+                .flatMap(group -> Stream.ofNullable(group.replica().loop()))
+                .forEach(GroupLoop::resumeTimers));
     }
 
     private void ifKnown(GroupId id, Consumer<HostedGroup> action) {

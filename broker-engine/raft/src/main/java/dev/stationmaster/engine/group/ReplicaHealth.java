@@ -19,6 +19,7 @@ public final class ReplicaHealth {
 
     private final SequencedSet<LostMessage> lost = new LinkedHashSet<>();
     private final Map<Long, Set<Long>> neededRecords = new HashMap<>();
+    private final Runnable onDamage;
     private long damagedRecords;
     private boolean checkpointDamaged;
     private long repairedRecords;
@@ -30,8 +31,20 @@ public final class ReplicaHealth {
     private @Nullable Divergence divergence;
     private List<String> divergedCopies = List.of();
 
+    public ReplicaHealth() {
+        this(() -> {});
+    }
+
+    /// @param onDamage called when the replica is found to need a repair; must not block
+    ReplicaHealth(Runnable onDamage) {
+        this.onDamage = onDamage;
+    }
+
     public synchronized void setDamagedRecords(long count) {
         damagedRecords = count;
+        if (count > 0) {
+            onDamage.run();
+        }
     }
 
     synchronized void setCheckpointDamaged(boolean damaged) {
@@ -77,6 +90,7 @@ public final class ReplicaHealth {
         boolean first = snapshotReason.isEmpty();
         if (first) {
             snapshotReason = reason;
+            onDamage.run();
         }
         return first;
     }

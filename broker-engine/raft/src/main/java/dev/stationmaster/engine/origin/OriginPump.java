@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.origin;
 
 import dev.stationmaster.engine.time.Ticker;
+import dev.stationmaster.engine.worker.IdleDetector;
 import dev.stationmaster.engine.worker.Worker;
 import java.time.Duration;
 import java.util.List;
@@ -13,10 +14,12 @@ import java.util.function.LongConsumer;
 /// The one thread that sends for all origins of a node and answers their commands. What waits for it is bounded by the
 /// origins' windows.
 public final class OriginPump {
-    private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long IDLE_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration STOP_MAX = Duration.ofSeconds(1);
 
     private final Ticker ticker;
+    private final IdleDetector idle;
     private final Worker worker = Worker.of("origins", this::rest, this::turn);
     private final ConcurrentLinkedQueue<LongConsumer> inbox = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean wanted = new AtomicBoolean();
@@ -27,11 +30,17 @@ public final class OriginPump {
     private long nextTurn;
 
     public OriginPump(Ticker ticker) {
+        this(ticker, IdleDetector.neverIdle());
+    }
+
+    /// @param idle its owner wakes the pump when an idle period ends
+    public OriginPump(Ticker ticker, IdleDetector idle) {
+        this.idle = idle;
         this.ticker = ticker;
         this.nextTurn = ticker.nanos();
     }
 
-    /// @param turn done at each turn, at least ten times a second
+    /// @param turn done at each turn, at least ten times a second unless the node is idle
     public void start(List<Origin> served, Runnable turn) {
         attach(served, turn);
         worker.start();
@@ -95,9 +104,9 @@ public final class OriginPump {
 
     private void turn(long now) {
         wanted.set(false);
-        nextTurn = now + IDLE_NANOS;
         drain(now);
         worker.guard(everyTurn);
+        nextTurn = now + (idle.isIdle() ? IDLE_PERIOD_NANOS : PERIOD_NANOS);
         for (Origin origin : origins) {
             worker.guard(() -> nextTurn = Math.min(nextTurn, origin.pump(ticker.nanos())));
         }

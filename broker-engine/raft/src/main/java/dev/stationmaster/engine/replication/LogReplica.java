@@ -38,6 +38,9 @@ public interface LogReplica {
     /// The log has a damaged file, which it can purge once a checkpoint covers it. Repeated until then.
     default void onCheckpointNeeded() {}
 
+    /// The log has work in progress, such as a write or an election, so the node is not idle.
+    default void onActivity() {}
+
     /// @param index 0-based position in the log, -1 for nothing
     record Position(long term, long index) {
         public static final Position NONE = new Position(0, -1);

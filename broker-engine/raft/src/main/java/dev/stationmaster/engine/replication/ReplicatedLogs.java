@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.replication;
 
 import dev.stationmaster.engine.NodeConfig;
+import dev.stationmaster.engine.worker.IdleDetector;
 import dev.stationmaster.engine.worker.Worker;
 import java.io.IOException;
 import java.util.List;
@@ -21,6 +22,9 @@ public interface ReplicatedLogs extends AutoCloseable {
 
     /// Lets idle groups share their heartbeats. Call before [#start].
     default void mergeHeartbeatsOver(HeartbeatChannel channel) {}
+
+    /// Lets the logs' periodic checks run less often while the node is idle. Call before [#start].
+    default void backOffWhileIdle(IdleDetector detector) {}
 
     /// Sets the cluster's nodes, where they differ from those of the node's configuration. Before or after [#start].
     default void setNodes(List<NodeConfig.Member> nodes) {}

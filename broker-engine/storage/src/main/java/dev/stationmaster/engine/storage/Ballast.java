@@ -30,12 +30,18 @@ public final class Ballast implements AutoCloseable {
     private static final int STEP_BYTES = 256 * 1024;
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
+    /// Applies while the file is complete and [#AMPLE_BYTES] are free.
+    private static final Duration RELAXED_INTERVAL = Duration.ofSeconds(2);
+
+    private static final long AMPLE_BYTES = 4L << 30;
 
     /// Held while the file is deleted: the space is free only when the deletion returns.
     private static final Object RELEASE_LOCK = new Object();
 
     private final Path directory;
     private final Worker worker;
+    /// Confined to the worker.
+    private Duration interval = CHECK_INTERVAL;
 
     /// A write that may be repeated after it failed. Never an fsync: a second one does not report what the first lost.
     ///
@@ -47,7 +53,7 @@ public final class Ballast implements AutoCloseable {
 
     private Ballast(Path directory) {
         this.directory = directory;
-        this.worker = Worker.every("disk ballast", Duration.ZERO, CHECK_INTERVAL, this::check);
+        this.worker = Worker.paced("disk ballast", Duration.ZERO, () -> Thread.sleep(interval), this::check);
     }
 
     /// Maintains the ballast of a node's directory. On a full volume it is released before this returns.
@@ -111,7 +117,9 @@ public final class Ballast implements AutoCloseable {
         releaseIfExhausted(directory);
         File file = directory.resolve(FILE_NAME).toFile();
         long missing = targetBytes(directory) - file.length();
-        if (missing > 0 && directory.toFile().getUsableSpace() - missing >= DiskReserve.bytes(directory)) {
+        long free = directory.toFile().getUsableSpace();
+        interval = missing <= 0 && free >= AMPLE_BYTES ? RELAXED_INTERVAL : CHECK_INTERVAL;
+        if (missing > 0 && free - missing >= DiskReserve.bytes(directory)) {
             grow(file.toPath(), (int) Math.min(missing, STEP_BYTES));
         }
     }

@@ -71,6 +71,11 @@ final class DiskWatch {
         return isStalled() && overtakenTicks >= timeoutTicks / 2;
     }
 
+    /// As of the last [#tick].
+    boolean hasPendingWrites() {
+        return stalledTicks > 0;
+    }
+
     boolean isStalled() {
         return stalledTicks >= timeoutTicks;
     }

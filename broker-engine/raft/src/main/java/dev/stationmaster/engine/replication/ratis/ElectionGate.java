@@ -50,7 +50,11 @@ final class ElectionGate {
     private static CompletableFuture<AppendEntriesReplyProto> append(
             RaftServer server, AppendEntriesRequestProto request) throws IOException {
         RaftRpcRequestProto header = request.getServerRequest();
-        ReplicaGuard guard = guard(server, header);
+        GroupStateMachine machine = machine(server, header);
+        if (request.getEntriesCount() > 0) {
+            machine.replica().onActivity();
+        }
+        ReplicaGuard guard = machine.guard();
         long termMin = guard.abstention().termMin();
         if (request.getLeaderTerm() >= termMin) {
             guard.checkLeader(request.getLeaderTerm());
@@ -70,6 +74,7 @@ final class ElectionGate {
     }
 
     private static RequestVoteReplyProto vote(RaftServer server, RequestVoteRequestProto request) throws IOException {
+        machine(server, request.getServerRequest()).replica().onActivity();
         ReplicaGuard guard = guard(server, request.getServerRequest());
         guard.checkVote(request);
         RequestVoteReplyProto reply = server.requestVote(request);
@@ -94,6 +99,7 @@ final class ElectionGate {
         public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
             if (arguments != null && arguments[0] instanceof RequestVoteRequestProto vote) {
                 if (!MemberPoll.isProbe(vote)) {
+                    machine(server, vote.getServerRequest()).replica().onActivity();
                     guard(server, vote.getServerRequest()).checkCandidacy(vote);
                 }
                 return votes.send(vote);
@@ -103,8 +109,11 @@ final class ElectionGate {
     }
 
     private static ReplicaGuard guard(RaftServer server, RaftRpcRequestProto header) throws IOException {
-        return GroupStateMachine.of(server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId())))
-                .guard();
+        return machine(server, header).guard();
+    }
+
+    private static GroupStateMachine machine(RaftServer server, RaftRpcRequestProto header) throws IOException {
+        return GroupStateMachine.of(server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId())));
     }
 
     static <T> T proxy(Class<T> type, InvocationHandler handler) {

@@ -102,6 +102,10 @@ final class GroupMembers {
                 : Arrays.stream(match).sorted().toArray()[match.length - quorum];
     }
 
+    boolean isChanging() {
+        return changing;
+    }
+
     int size() {
         return nodes.size();
     }

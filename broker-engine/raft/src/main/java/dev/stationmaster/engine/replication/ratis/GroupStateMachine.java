@@ -121,6 +121,7 @@ final class GroupStateMachine extends BaseStateMachine {
         LOG.warn("[group {}] Replication to node {} failed: {}", group, names.node(follower), cause.toString());
         if (isVoter) {
             failedSenderTerm = term;
+            replica.onActivity();
         }
     }
 

@@ -99,6 +99,10 @@ final class HighWaterMark implements Closeable {
         update(mark -> mark.withFlags(mark.flags() | MarkRecord.CLOSED).withIndexes(mark.acknowledged(), committed));
     }
 
+    boolean needsSync() {
+        return dirty || committed > current.committed();
+    }
+
     /// The periodic fsync. It opens no file, so a shortage of descriptors does not stop the replica.
     void sync() throws IOException {
         if (committed > current.committed()) {

@@ -37,7 +37,7 @@ final class LogScrub {
     private volatile @Nullable Scan damaged;
     private volatile boolean urgent;
     private long nextIndex;
-    private long lastRunNanos = System.nanoTime();
+    private volatile long lastRunNanos = System.nanoTime();
 
     /// @param purge deletes the files before an index
     /// @param interval in which about one full file is read
@@ -60,8 +60,13 @@ final class LogScrub {
                 .map(scan -> new LogProblem(LogProblem.Kind.DAMAGED, "has a damaged Raft log: " + scan.describeEnd()));
     }
 
+    /// Whether [#run] has work. From any thread.
+    boolean isDue() {
+        return damaged != null || urgent || System.nanoTime() - lastRunNanos >= intervalNanos;
+    }
+
     void run() throws IOException {
-        if (damaged == null && (urgent || System.nanoTime() - lastRunNanos >= intervalNanos)) {
+        if (damaged == null && isDue()) {
             long budget = urgent ? Long.MAX_VALUE : RaftSettings.SEGMENT_BYTES / 2;
             nextIndex = urgent ? 0 : nextIndex;
             urgent = false;

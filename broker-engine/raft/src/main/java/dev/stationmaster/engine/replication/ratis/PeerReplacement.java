@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.replication.ratis;
 
 import dev.stationmaster.engine.replication.ReplicatedLogs.DiskIds;
+import dev.stationmaster.engine.worker.IdleDetector;
 import dev.stationmaster.engine.worker.Worker;
 import java.time.Duration;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
 /// Raft for its disk id. Nothing is stored, so the next leader repeats a change that was interrupted.
 final class PeerReplacement {
     private static final Duration PERIOD = Duration.ofMillis(250);
+    private static final Duration IDLE_PERIOD = Duration.ofSeconds(4);
     private static final long TRANSFER_MILLIS = 2000;
 
     private final Supplier<Collection<RatisLog>> logs;
@@ -28,8 +30,12 @@ final class PeerReplacement {
         this.diskIds = diskIds;
     }
 
-    static Worker worker(Supplier<Collection<RatisLog>> logs, Supplier<DiskIds> diskIds) {
-        return Worker.every("raft peer replacement", PERIOD, PERIOD, new PeerReplacement(logs, diskIds)::turn);
+    static Worker worker(Supplier<Collection<RatisLog>> logs, Supplier<DiskIds> diskIds, Supplier<IdleDetector> idle) {
+        return Worker.paced(
+                "raft peer replacement",
+                PERIOD,
+                () -> idle.get().pause(PERIOD, IDLE_PERIOD),
+                new PeerReplacement(logs, diskIds)::turn);
     }
 
     private void turn() {
@@ -49,6 +55,7 @@ final class PeerReplacement {
                 }
             }
             for (int node : log.members().absent()) {
+                log.onActivity();
                 String diskId = found.get(node);
                 if (diskId == null) {
                     lookups.computeIfAbsent(node, diskIds.get()::of);

@@ -95,6 +95,7 @@ final class RatisLog implements ReplicatedLog {
 
     @Override
     public void propose(Proposal entry) {
+        onActivity();
         byte[] header = entry.header();
         ByteBuffer data =
                 ByteBuffer.allocate(4 + header.length + entry.payload().length());
@@ -118,6 +119,11 @@ final class RatisLog implements ReplicatedLog {
     @Override
     public Optional<LogProblem> problem() {
         return monitor.problem();
+    }
+
+    /// Keeps the node from becoming idle.
+    void onActivity() {
+        stateMachine.replica().onActivity();
     }
 
     LogPurge purge() {

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.replication.ReplicatedLogs;
 import dev.stationmaster.engine.replication.ReplicationException;
 import dev.stationmaster.engine.tls.PeerTls;
+import dev.stationmaster.engine.worker.IdleDetector;
 import dev.stationmaster.engine.worker.TimedStep;
 import dev.stationmaster.engine.worker.Worker;
 import java.io.File;
@@ -78,11 +79,13 @@ public final class RatisLogs implements ReplicatedLogs {
     /// Bounded by the jobs of the [ReplicaMonitor]s. Idle threads end by themselves.
     private final Executor monitorJobs = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("raft monitor job ", 1).factory());
-    private final Worker monitor = Worker.every(
+    private volatile IdleDetector idle = IdleDetector.neverIdle();
+
+    private final Worker monitor = Worker.paced(
             "raft monitor",
             DiskWatch.PERIOD,
-            DiskWatch.PERIOD,
-            () -> logs.values().forEach(log -> log.monitor().tick(monitorJobs)));
+            () -> idle.pause(DiskWatch.PERIOD, ReplicaMonitor.IDLE_PERIOD),
+            () -> logs.values().forEach(log -> log.monitor().tick(monitorJobs, idle.isIdle())));
 
     private volatile DiskIds diskIds = DiskIds.UNKNOWN;
     private volatile long heartbeatMillisMax = RepeatingGrpc.HEARTBEAT_MILLIS_MAX;
@@ -113,7 +116,7 @@ public final class RatisLogs implements ReplicatedLogs {
         this.groupDirectories = RaftFiles.root(config);
         this.intervalFlush = new IntervalFlush(groupDirectories, config.syncInterval(), this::onFlushFailed);
         this.silentPeers = new SilentPeers(environment.silenceTimeout(), logs::values, this::connectAnew);
-        this.peerReplacement = PeerReplacement.worker(logs::values, () -> diskIds);
+        this.peerReplacement = PeerReplacement.worker(logs::values, () -> diskIds, () -> idle);
         this.mergedHeartbeats = new MergedHeartbeats(names::node);
         this.heartbeatReplay = new HeartbeatReplay(names::node);
         this.properties = RaftSettings.of(config, clusterPort);
@@ -166,6 +169,11 @@ public final class RatisLogs implements ReplicatedLogs {
     public void mergeHeartbeatsOver(HeartbeatChannel channel) {
         channel.register(heartbeatReplay);
         mergedHeartbeats.setChannel(channel);
+    }
+
+    @Override
+    public void backOffWhileIdle(IdleDetector detector) {
+        idle = detector;
     }
 
     @Override

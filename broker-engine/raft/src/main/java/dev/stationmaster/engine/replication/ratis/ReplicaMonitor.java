@@ -4,6 +4,7 @@ import dev.stationmaster.engine.replication.LogProblem;
 import dev.stationmaster.engine.storage.ObsoleteFiles;
 import dev.stationmaster.engine.storage.StorageException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
@@ -19,6 +20,9 @@ import org.slf4j.LoggerFactory;
 final class ReplicaMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaMonitor.class);
     private static final int TICKS_PER_SYNC = 4;
+    private static final int IDLE_TICKS_PER_WATCH = 10;
+
+    static final Duration IDLE_PERIOD = DiskWatch.PERIOD.multipliedBy(TICKS_PER_SYNC);
 
     private final RatisLog log;
     private final RaftServer.Division division;
@@ -56,15 +60,17 @@ final class ReplicaMonitor {
         return guard.disk().problem().or(guard.abstention()::problem).or(scrub::problem);
     }
 
-    /// To be called by one thread, once in each [DiskWatch#PERIOD].
-    void tick(Executor background) {
+    /// To be called by one thread, once in each [DiskWatch#PERIOD], or [#IDLE_PERIOD] while the node is idle.
+    void tick(Executor background, boolean idle) {
         if (machine.isClosing()) {
             return;
         }
-        watching.start(background, () -> {
-            lastIndex = division.getRaftLog().getNextIndex() - 1;
-            quorumIndex = log.members().storedByOtherQuorum();
-        });
+        if (!idle || ticks % IDLE_TICKS_PER_WATCH == 0) {
+            watching.start(background, () -> {
+                lastIndex = division.getRaftLog().getNextIndex() - 1;
+                quorumIndex = log.members().storedByOtherQuorum();
+            });
+        }
         boolean blocksGroup = watchDisk();
         DivisionInfo info = division.getInfo();
         boolean senderFailed = machine.failedSenderTerm() == info.getCurrentTerm();
@@ -79,12 +85,23 @@ final class ReplicaMonitor {
         if (guard.abstention().isActive()) {
             polling.start(background, this::poll);
         }
-        if (++ticks % TICKS_PER_SYNC == 0) {
+        if (guard.disk().hasPendingWrites() || log.members().isChanging() || problem().isPresent()) {
+            log.onActivity();
+        }
+        if (++ticks % TICKS_PER_SYNC == 0 || idle) {
+            maintainFiles(background);
+        }
+    }
+
+    private void maintainFiles(Executor background) {
+        if (machine.mark().needsSync()) {
             syncing.start(background, () -> guard.disk().watch(machine.mark()::sync));
+        }
+        if (scrub.isDue()) {
             scrubbing.start(background, scrub::run);
-            if (log.purge().hasLeftovers()) {
-                purging.start(background, log.purge()::retry);
-            }
+        }
+        if (log.purge().hasLeftovers()) {
+            purging.start(background, log.purge()::retry);
         }
     }
 
