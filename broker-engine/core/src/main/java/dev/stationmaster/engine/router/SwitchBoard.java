@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The router of one node: one tree holds the interest of this node's subscribers and of other nodes.
@@ -32,6 +34,8 @@ public final class SwitchBoard implements Router, RemoteRoutes {
     private final Object changes = new Object();
     /// Guarded by `changes`.
     private final List<InterestListener> listeners = new ArrayList<>();
+
+    private final List<Consumer<String>> patternWatchers = new CopyOnWriteArrayList<>();
     /// Written once in `boot` before clients connect.
     private volatile @Nullable StreamSink streams;
 
@@ -210,6 +214,16 @@ public final class SwitchBoard implements Router, RemoteRoutes {
         return interest.patternsUnder(tokens);
     }
 
+    /// Runs `onChange` after each change of [#patternsUnder]. It runs under this board's lock, so it must not block.
+    public void watchPatternsUnder(String tokens, Runnable onChange) {
+        String prefix = tokens + ".";
+        patternWatchers.add(pattern -> {
+            if (pattern.startsWith(prefix)) {
+                onChange.run();
+            }
+        });
+    }
+
     /// The patterns that another node or a leaf node subscribes to. Visits every pattern.
     public List<String> remotePatterns(int node) {
         List<String> patterns = new ArrayList<>();
@@ -271,7 +285,7 @@ public final class SwitchBoard implements Router, RemoteRoutes {
                     emptied.add(pattern);
                 }
             });
-            emptied.forEach(interest::remove);
+            emptied.forEach(this::drop);
         }
     }
 
@@ -366,14 +380,20 @@ public final class SwitchBoard implements Router, RemoteRoutes {
         if (there == null) {
             there = new Interest();
             interest.put(pattern, there);
+            patternWatchers.forEach(watcher -> watcher.accept(pattern));
         }
         return there;
     }
 
     private void dropIfEmpty(String pattern, Interest there) {
         if (there.isEmpty()) {
-            interest.remove(pattern);
+            drop(pattern);
         }
+    }
+
+    private void drop(String pattern) {
+        interest.remove(pattern);
+        patternWatchers.forEach(watcher -> watcher.accept(pattern));
     }
 
     private static void checkNode(int node) {

@@ -53,12 +53,14 @@ public final class ResidentMemory {
     }
 
     private static long ofProc() throws IOException {
-        for (String line : Files.readAllLines(Path.of("/proc/self/status"), StandardCharsets.ISO_8859_1)) {
-            if (line.startsWith("VmRSS:")) {
-                return Long.parseLong(line.replaceAll("\\D", "")) * 1024;
-            }
+        String status = Files.readString(Path.of("/proc/self/status"), StandardCharsets.ISO_8859_1);
+        String label = "\nVmRSS:";
+        int start = status.indexOf(label);
+        if (start < 0) {
+            return 0;
         }
-        return 0;
+        String kilobytes = status.substring(start + label.length(), status.indexOf("kB", start));
+        return Long.parseLong(kilobytes.strip()) * 1024;
     }
 
     @SuppressWarnings("restricted")

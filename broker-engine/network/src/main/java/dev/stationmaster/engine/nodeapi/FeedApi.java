@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,6 +30,7 @@ public final class FeedApi {
 
     private final SwitchBoard board;
     private final String serverName;
+    private final AtomicBoolean scheduled = new AtomicBoolean();
 
     /// Confined to the timer.
     private boolean listedAny;
@@ -43,7 +45,22 @@ public final class FeedApi {
         board.serve(
                 FeedSubscription.ROOT + ".*.*." + FeedSubscription.REGISTER_PREFIX + ">",
                 (request, _) -> confirm(request));
-        timer.scheduleWithFixedDelay(this::list, LIST_INTERVAL_MILLIS, LIST_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        board.watchPatternsUnder(FeedSubscription.ROOT, () -> scheduleList(timer));
+        scheduleList(timer);
+    }
+
+    /// The list is repeated for as long as it has subscriptions.
+    private void scheduleList(ScheduledExecutorService timer) {
+        if (scheduled.compareAndSet(false, true)) {
+            Runnable task = () -> {
+                scheduled.set(false);
+                list();
+                if (listedAny) {
+                    scheduleList(timer);
+                }
+            };
+            timer.schedule(task, LIST_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        }
     }
 
     private void confirm(Message request) {

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// What this process uses of the machine. Thread-safe.
 final class ProcessUsage {
     private static final long DISK_LOOK_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /// Systems count CPU time in steps of 10 ms or more.
+    private static final long CPU_SAMPLE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Path directory;
     private final Executor worker;
@@ -26,6 +28,11 @@ final class ProcessUsage {
 
     private volatile long lookedAt = System.nanoTime() - DISK_LOOK_NANOS;
 
+    // Guarded by `this`.
+    private @Nullable Double cpuPercent;
+    private long sampledCpuNanos;
+    private long sampledAt;
+
     /// @param usedBytes of this node's files
     record Disk(long usedBytes, long freeBytes) {}
 
@@ -35,11 +42,18 @@ final class ProcessUsage {
         this.worker = worker;
     }
 
-    /// Share of all processors since the last call, in percent; null when the system does not say.
-    @Nullable
-    Double cpuPercent() {
-        double load = system().getProcessCpuLoad();
-        return load < 0 ? null : Math.round(load * system().getAvailableProcessors() * 1_000) / 10.0;
+    /// CPU use since the last sample, in percent of one processor; null if the system does not report it.
+    /// `getProcessCpuLoad` would parse several files of `/proc` and the cgroup for each call.
+    synchronized @Nullable Double cpuPercent() {
+        long now = System.nanoTime();
+        if (cpuPercent == null || now - sampledAt >= CPU_SAMPLE_NANOS_MIN) {
+            long cpuNanos = system().getProcessCpuTime();
+            long elapsed = cpuPercent == null ? TimeUnit.MILLISECONDS.toNanos(uptimeMillis()) : now - sampledAt;
+            cpuPercent = cpuNanos < 0 ? null : Math.round(1_000.0 * (cpuNanos - sampledCpuNanos) / elapsed) / 10.0;
+            sampledCpuNanos = cpuNanos;
+            sampledAt = now;
+        }
+        return cpuPercent;
     }
 
     long heapBytes() {

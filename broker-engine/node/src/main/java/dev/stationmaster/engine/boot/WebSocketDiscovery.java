@@ -16,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 /// address, so the addresses travel with interest and disappear with the node's connection. Thread-safe.
 final class WebSocketDiscovery {
     private static final String ADDRESSES = SubjectPattern.APART + "websocket";
-    private static final long REFRESH_MILLIS = 1_000;
+    /// A node that reconnects resets its interest and sends it again, which clients need not hear of.
+    private static final long REFRESH_DELAY_MILLIS = 500;
 
     private final SwitchBoard board;
     private final ClientServer server;
@@ -34,8 +35,9 @@ final class WebSocketDiscovery {
         for (String url : ownUrls) {
             own.add(board.subscribe(ADDRESSES + "." + HexFormat.of().formatHex(url.getBytes(UTF_8)), "", (_, _) -> {}));
         }
+        board.watchPatternsUnder(
+                ADDRESSES, () -> timer.schedule(this::refresh, REFRESH_DELAY_MILLIS, TimeUnit.MILLISECONDS));
         refresh();
-        timer.scheduleWithFixedDelay(this::refresh, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /// Removes this node's addresses, for lame duck mode.

@@ -27,6 +27,7 @@ final class EntrySender extends GrpcLogAppender {
     private final LeaderLease.Follower lease;
     private final LongSupplier heartbeatMillisMax;
     private final boolean announcesCommits;
+    private final boolean waitsForRepetitions;
     private final MergedHeartbeats merged;
     private final RepeatableHeartbeat repeatable;
 
@@ -48,6 +49,7 @@ final class EntrySender extends GrpcLogAppender {
         repeatable = new RepeatableHeartbeat(follower::updateLastRpcResponseTime);
         machine = GroupStateMachine.of(server);
         announcesCommits = machine.isMeta();
+        waitsForRepetitions = server.properties().minRpcTimeoutMs() >= MergedHeartbeats.ELECTION_MILLIS_MIN;
         term = server.getInfo().getCurrentTerm();
         lease = machine.lease().addFollower(term, follower.getId(), this::notifyLogAppender);
     }
@@ -136,13 +138,24 @@ final class EntrySender extends GrpcLogAppender {
         return lease.needsHeartbeat() || hasCommitToAnnounce() ? 0 : super.getWaitTimeMs();
     }
 
+    /// Ratis calls this when the follower asks for votes, so repetitions have not reached it.
+    @Override
+    public void triggerHeartbeat() {
+        repeatable.cancel();
+        super.triggerHeartbeat();
+    }
+
     /// Ratis sends a heartbeat after half the minimum election timeout. Followers learn of a commit from it, so a
     /// raised timeout must not make heartbeats rarer than they are by default.
     @Override
     public long getHeartbeatWaitTimeMs() {
         FollowerInfo follower = getFollower();
         long interval = heartbeatMillisMax.getAsLong();
-        long untilDue = interval - follower.getLastRpcResponseTime().elapsedTimeMs();
+        long silentMillis = follower.getLastRpcResponseTime().elapsedTimeMs();
+        if (waitsForRepetitions && repeatable.isRepeating()) {
+            return MergedHeartbeats.FALLBACK_MILLIS - silentMillis;
+        }
+        long untilDue = interval - silentMillis;
         long untilRepeat = interval / 2 - follower.getLastHeartbeatSendTime().elapsedTimeMs();
         return Math.min(super.getHeartbeatWaitTimeMs(), Math.max(untilDue, untilRepeat));
     }

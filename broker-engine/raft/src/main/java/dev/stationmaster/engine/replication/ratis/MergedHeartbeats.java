@@ -20,12 +20,15 @@ import org.jspecify.annotations.Nullable;
 /// next heartbeat. Nothing else changes: a call that is late, lost or refused leaves the sender's deadline as it was,
 /// and a repetition confirms neither an entry nor a [LeaderLease].
 final class MergedHeartbeats implements AutoCloseable {
-    /// Leaves time for the response before a sender's own heartbeat is due.
-    static final Duration PERIOD = Duration.ofMillis(RepeatingGrpc.HEARTBEAT_MILLIS_MAX - 20);
+    static final Duration PERIOD = Duration.ofMillis(200);
+    /// After an accepted repetition, a sender waits this long for the next before it sends a heartbeat itself.
+    static final long FALLBACK_MILLIS = 240;
+    /// With a shorter election timeout, senders do not wait for repetitions.
+    static final long ELECTION_MILLIS_MIN = 300;
 
     private final ToIntFunction<RaftPeerId> nodeOf;
     private final Map<RepeatableHeartbeat, RaftPeerId> senders = new ConcurrentHashMap<>();
-    private final Worker worker = Worker.every("raft heartbeats", PERIOD, PERIOD, this::send);
+    private final Worker worker = Worker.paced("raft heartbeats", PERIOD, MergedHeartbeats::awaitPeriod, this::send);
 
     /// The last call to each node. Confined to the worker.
     private final Map<Integer, CompletableFuture<?>> calls = new HashMap<>();
@@ -50,6 +53,12 @@ final class MergedHeartbeats implements AutoCloseable {
 
     Worker worker() {
         return worker;
+    }
+
+    /// Periods begin at multiples of the monotonic clock, so they do not drift, and nodes that share a machine wake it
+    /// together.
+    private static void awaitPeriod() throws InterruptedException {
+        Thread.sleep(PERIOD.minusNanos(Math.floorMod(System.nanoTime(), PERIOD.toNanos())));
     }
 
     /// Called by one thread, once in each [#PERIOD].

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// Each repetition needs a new offer from the sender's thread, so a sender that is blocked loses its follower as it
 /// would without merging.
 final class RepeatableHeartbeat {
-    /// After about 2 s the sender uses its own connection again, which shows whether that still works.
-    static final int REPEATS_MAX = 15;
+    /// After about 5 s the sender uses its own connection again, which shows whether that still works.
+    static final int REPEATS_MAX = 25;
 
     private final Runnable onResponse;
 
@@ -18,6 +18,7 @@ final class RepeatableHeartbeat {
     private @Nullable AppendEntriesRequestProto heartbeat;
     private boolean accepted;
     private boolean offered;
+    private boolean repeated;
     private int repeats;
 
     /// @param onResponse called when the follower has accepted a repetition
@@ -29,7 +30,19 @@ final class RepeatableHeartbeat {
         heartbeat = request.getEntriesCount() == 0 && request.hasPreviousLog() ? request : null;
         accepted = false;
         offered = false;
+        repeated = false;
         repeats = 0;
+    }
+
+    /// Ends the repetitions until the sender's next heartbeat.
+    synchronized void cancel() {
+        heartbeat = null;
+        repeated = false;
+    }
+
+    /// Whether the follower has accepted a repetition of the last request, and the sender may wait for another.
+    synchronized boolean isRepeating() {
+        return repeated;
     }
 
     synchronized void onReply(AppendEntriesReplyProto reply) {
@@ -61,6 +74,7 @@ final class RepeatableHeartbeat {
     /// Ignored after a later request, whose own response must show that the follower is reachable.
     synchronized void onRepeated(HeartbeatId id) {
         if (heartbeat != null && heartbeat.getServerRequest().getCallId() == id.callId()) {
+            repeated = repeats < REPEATS_MAX;
             onResponse.run();
         }
     }
