@@ -16,6 +16,19 @@ class SwitchBoardTest {
     private final List<String> sent = new ArrayList<>();
 
     @Test
+    void aWatcherSeesLocalAndRemotePatternsUnderItsTokensComeAndGo() {
+        List<List<String>> seen = new ArrayList<>();
+        board.watchPatternsUnder("a", () -> seen.add(board.patternsUnder("a")));
+
+        subscribe("ab.c", "");
+        board.unsubscribe(board.subscribe("a.b", "", (_, _) -> {}));
+        board.setRemoteInterest(2, "a.c", "", 1);
+        board.dropNode(2);
+
+        assertThat(seen).containsExactly(List.of("b"), List.of(), List.of("c"), List.of());
+    }
+
+    @Test
     void everyPlainSubscriptionGetsACopyAndAQueueGroupOne() {
         Mailbox plain1 = subscribe("a.*", "");
         Mailbox plain2 = subscribe("a.>", "");

@@ -43,10 +43,15 @@ final class Heartbeat extends ChannelInboundHandlerAdapter {
     /// From now on the other side has to be heard. Nothing new when it had to before.
     void expect(ChannelHandlerContext context) {
         if (looks == null && context.channel().isActive()) {
-            looks = context.executor()
-                    .scheduleWithFixedDelay(
-                            () -> look(context), every.toNanos(), every.toNanos(), TimeUnit.NANOSECONDS);
+            scheduleLook(context);
         }
+    }
+
+    /// At the next multiple of the interval, so that all connections of the event loop share one wake-up.
+    private void scheduleLook(ChannelHandlerContext context) {
+        long now = context.executor().ticker().nanoTime();
+        long delay = every.toNanos() - Math.floorMod(now, every.toNanos());
+        looks = context.executor().schedule(() -> look(context), delay, TimeUnit.NANOSECONDS);
     }
 
     /// Asks for a sign now and at each look.
@@ -81,6 +86,7 @@ final class Heartbeat extends ChannelInboundHandlerAdapter {
     /// A look that fails must not be the last one without a word: the connection is given up.
     private void look(ChannelHandlerContext context) {
         try {
+            scheduleLook(context);
             listen(context);
         } catch (RuntimeException | Error failure) {
             expectNothing();

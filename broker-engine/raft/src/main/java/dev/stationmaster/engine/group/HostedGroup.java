@@ -293,9 +293,9 @@ final class HostedGroup implements LocalReplica.Host {
         return node.idle();
     }
 
-    /// Whether the group has a leader, and this node has nothing to retry or repair in it.
+    /// Whether this node has nothing to retry or repair in the group, and its replica, if any, has a leader.
     boolean isSettled() {
-        return leader() != 0
+        return (!held || leader() != 0)
                 && parked.isEmpty()
                 && replicas.joining().isEmpty()
                 && replicas.leaving().isEmpty()

@@ -51,7 +51,13 @@ final class HeartbeatReplay implements ServerInterceptor, HeartbeatChannel.Recei
 
     private volatile @Nullable RaftServerAsynchronousProtocol server;
 
-    private record Received(HeartbeatId id, RaftPeerId leader, AppendEntriesRequestProto request) {}
+    private record Received(HeartbeatId id, RaftPeerId leader, AppendEntriesRequestProto request) {
+
+        /// @param other of the same group
+        boolean matches(HeartbeatId other) {
+            return id.term() == other.term() && id.callId() == other.callId();
+        }
+    }
 
     HeartbeatReplay(ToIntFunction<RaftPeerId> nodeOf) {
         this.nodeOf = nodeOf;
@@ -120,7 +126,7 @@ final class HeartbeatReplay implements ServerInterceptor, HeartbeatChannel.Recei
         Received last =
                 lastHeartbeats.getOrDefault(id.group(), Optional.empty()).orElse(null);
         RaftServerAsynchronousProtocol receiver = server;
-        if (receiver == null || last == null || !last.id().equals(id) || nodeOf.applyAsInt(last.leader()) != fromNode) {
+        if (receiver == null || last == null || !last.matches(id) || nodeOf.applyAsInt(last.leader()) != fromNode) {
             return CompletableFuture.completedFuture(false);
         }
         try {

@@ -115,7 +115,7 @@ public final class RatisLogs implements ReplicatedLogs {
         this.names = new RaftNames(config);
         this.groupDirectories = RaftFiles.root(config);
         this.intervalFlush = new IntervalFlush(groupDirectories, config.syncInterval(), this::onFlushFailed);
-        this.silentPeers = new SilentPeers(environment.silenceTimeout(), logs::values, this::connectAnew);
+        this.silentPeers = new SilentPeers(environment.silenceTimeout(), logs::values, this::connectAnew, () -> idle);
         this.peerReplacement = PeerReplacement.worker(logs::values, () -> diskIds, () -> idle);
         this.mergedHeartbeats = new MergedHeartbeats(names::node);
         this.heartbeatReplay = new HeartbeatReplay(names::node);

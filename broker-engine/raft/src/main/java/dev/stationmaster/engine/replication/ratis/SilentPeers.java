@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.replication.ratis;
 
+import dev.stationmaster.engine.worker.IdleDetector;
 import dev.stationmaster.engine.worker.Worker;
 import java.time.Duration;
 import java.util.Collection;
@@ -32,12 +33,17 @@ final class SilentPeers implements AutoCloseable {
         void reset(int node);
     }
 
-    SilentPeers(Duration patience, Supplier<Collection<RatisLog>> logs, Connections connections) {
+    SilentPeers(
+            Duration patience,
+            Supplier<Collection<RatisLog>> logs,
+            Connections connections,
+            Supplier<IdleDetector> idle) {
         this.patience = patience;
         this.logs = logs;
         this.connections = connections;
         this.warnings = new SilenceWarnings(patience);
-        this.worker = Worker.every("raft silent peers", patience.dividedBy(4), patience.dividedBy(4), this::look);
+        Duration period = patience.dividedBy(4);
+        this.worker = Worker.paced("raft silent peers", period, () -> idle.get().pause(period, patience), this::look);
     }
 
     void start() {

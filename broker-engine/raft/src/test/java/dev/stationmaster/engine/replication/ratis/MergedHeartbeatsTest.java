@@ -87,6 +87,23 @@ class MergedHeartbeatsTest implements HeartbeatChannel {
     }
 
     @Test
+    void aSenderWaitsForRepetitionsOnlyAfterOneWasAcceptedAndUntilItsNextRequest() {
+        sender.becomeIdle();
+        merged.send();
+        assertThat(sender.heartbeat.isRepeating()).isFalse();
+        deliver(1);
+        assertThat(sender.heartbeat.isRepeating()).isTrue();
+
+        sender.becomeIdle();
+        assertThat(sender.heartbeat.isRepeating()).isFalse();
+
+        merged.send();
+        sender.heartbeat.cancel();
+        deliver(1);
+        assertThat(sender.heartbeat.isRepeating()).isFalse();
+    }
+
+    @Test
     void nothingIsRepeatedWhileTheFollowerLacksAnything() {
         AppendEntriesRequestProto earlier = sender.send(sender.request());
         AppendEntriesRequestProto request = sender.send(sender.request());
