@@ -1,10 +1,6 @@
 package dev.stationmaster.engine.bench;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,27 +39,14 @@ final class CommandsWork implements Work {
         Map<String, Double> figures = new LinkedHashMap<>();
         if (ServerKind.isStationmaster(program)) {
             String data = lab.sharedUp(kind, 1).up().orElseThrow().data().toString();
-            figures.put(figureOf("--version"), seconds(program, "--version"));
-            figures.put(figureOf("status"), seconds(program, "status", "--data", data));
-            figures.put(figureOf("produce"), seconds(program, "produce", "greetings", "hello", "--data", data));
+            figures.put(figureOf("--version"), TimedCommand.run(program, "--version"));
+            figures.put(figureOf("status"), TimedCommand.run(program, "status", "--data", data));
+            figures.put(figureOf("produce"), TimedCommand.run(program, "produce", "greetings", "hello", "--data", data));
         }
         return figures;
     }
 
     private static String figureOf(String command) {
         return command + ", s";
-    }
-
-    private static double seconds(Path program, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(arguments));
-        command.addFirst(program.toString());
-        long start = System.nanoTime();
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        process.getOutputStream().close();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException(command + " exited with " + process.exitValue() + ": " + output);
-        }
-        return (System.nanoTime() - start) / 1e9;
     }
 }

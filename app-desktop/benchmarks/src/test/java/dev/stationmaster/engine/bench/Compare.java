@@ -3,7 +3,6 @@ package dev.stationmaster.engine.bench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// The works of the table, in rounds that alternate between the servers. Exit code 1 when a floor is missed.
 public final class Compare {
@@ -46,6 +45,8 @@ public final class Compare {
         Options options = lab.options();
         String disk = Disk.requireReal(lab.folder());
         String fsync = describeFsync(Disk.flushMicros(lab.folder()), options.fsyncDelayMillis());
+        CheckoutCaches.maybeAwait(lab, ServerKind.OURS);
+        CheckoutCaches.maybeAwait(lab, ServerKind.REFERENCE);
         System.out.printf(
                 """
                 ours: %s; shared server: %s
@@ -118,13 +119,15 @@ public final class Compare {
     }
 
     private static String describe(Path program) throws IOException {
-        Process process = new ProcessBuilder(program.toString(), "--version").start();
+        Process process = new ProcessBuilder(program.toString(), "--version")
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         String version = new String(process.getInputStream().readAllBytes()).strip();
-        String[] built = program.resolveSibling("target/run").toFile().list();
-        if (built == null) {
+        if (!CheckoutCaches.isCheckout(program)) {
             return program + " (" + version + ")";
         }
-        boolean isTrained = Stream.of(built).anyMatch(file -> file.endsWith(".aot"));
-        return program + " (" + version + (isTrained ? ", with" : ", WITHOUT") + " an AOT cache)";
+        List<String> caches = CheckoutCaches.names(program);
+        return program + " (" + version
+                + (caches.isEmpty() ? ", WITHOUT an AOT cache" : ", with " + String.join(", ", caches)) + ")";
     }
 }

@@ -129,7 +129,12 @@ final class Lab implements AutoCloseable {
     /// Starts `up` or nats-server on the store that the last call with this name left. The shared servers end first.
     Server restartUp(ServerKind kind, String name, int nodes) throws Exception {
         stopShared();
-        return launch(kind, folder.resolve(kind.title() + "-" + name), nodes, true);
+        return startUp(kind, folder.resolve(kind.title() + "-" + name), nodes);
+    }
+
+    /// Starts `up` or nats-server beside the running servers. Any thread may call this.
+    Server startUp(ServerKind kind, Path store, int nodes) throws IOException {
+        return launch(kind, store, nodes, true);
     }
 
     private Server launch(ServerKind kind, Path store, int nodes, boolean isUp, String... upOptions)
@@ -165,10 +170,16 @@ final class Lab implements AutoCloseable {
     }
 
     void stopShared() throws InterruptedException {
-        for (Server server : running.values()) {
+        for (ServerKind kind : ServerKind.values()) {
+            stopShared(kind);
+        }
+    }
+
+    void stopShared(ServerKind kind) throws InterruptedException {
+        Server server = running.remove(kind);
+        if (server != null) {
             server.close();
         }
-        running.clear();
     }
 
     void delete(Path path) throws IOException {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.bench;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +14,18 @@ final class Parallel {
         void run() throws Exception;
     }
 
+    /// The same with an argument.
+    interface PartFor<T> {
+        void run(T item) throws Exception;
+    }
+
     private Parallel() {}
+
+    /// Waits for all parts, even if one fails.
+    static <T> void forEach(List<T> items, PartFor<T> part) throws Exception {
+        await(CompletableFuture.allOf(
+                items.stream().map(item -> run(() -> part.run(item))).toArray(CompletableFuture<?>[]::new)));
+    }
 
     static CompletableFuture<Void> run(Part part) {
         CompletableFuture<Void> done = new CompletableFuture<>();

@@ -44,8 +44,11 @@ final class Ready {
     }
 
     private static boolean publish(RawClient client, String subject) throws IOException {
-        String answer = ask(client, subject, "ready");
-        return answer.contains("\"seq\"") && !answer.contains("\"error\"");
+        return isAcknowledgement(ask(client, subject, "ready"));
+    }
+
+    static boolean isAcknowledgement(String response) {
+        return response.contains("\"seq\"") && !response.contains("\"error\"");
     }
 
     private static String ask(RawClient client, String subject, String body) throws IOException {

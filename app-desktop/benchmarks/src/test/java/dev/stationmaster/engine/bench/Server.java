@@ -56,10 +56,16 @@ final class Server implements AutoCloseable {
 
     /// Later clients connect to the node of this name.
     void connectTo(String name) {
-        connected = nodes.stream().map(ServerNode::name).toList().indexOf(name);
-        if (connected < 0) {
+        connected = numberOf(name) - 1;
+    }
+
+    /// Counts from 1, as the `node` commands do.
+    int numberOf(String name) {
+        int index = nodes.stream().map(ServerNode::name).toList().indexOf(name);
+        if (index < 0) {
             throw new IllegalStateException(kind.title() + " has no node named " + name);
         }
+        return index + 1;
     }
 
     RawClient connect() throws IOException {

@@ -8,6 +8,7 @@ import java.util.Map;
 record UpStartWork(int nodes, double goalSeconds) implements Work {
     private static final String FIRST_ACK = "first ack, s";
     private static final String READY = "ready, s";
+    private static final String DOWN = "down, s";
 
     @Override
     public String name() {
@@ -17,7 +18,7 @@ record UpStartWork(int nodes, double goalSeconds) implements Work {
     @Override
     public String what() {
         return "from the start of up --nodes " + nodes + " to its report that it is ready, and to the first"
-                + " acknowledged publish; the cold round creates the data directory";
+                + " acknowledged publish; then down. The cold round creates the data directory";
     }
 
     @Override
@@ -27,7 +28,9 @@ record UpStartWork(int nodes, double goalSeconds) implements Work {
 
     @Override
     public List<Headline> headlines() {
-        return List.of(new Headline(FIRST_ACK, "start of " + (nodes == 1 ? "one node" : "three nodes") + " (s)"));
+        String size = nodes == 1 ? "one node" : "three nodes";
+        return List.of(
+                new Headline(FIRST_ACK, "start of " + size + " (s)"), new Headline(DOWN, "`down` of " + size + " (s)"));
     }
 
     @Override
@@ -37,6 +40,10 @@ record UpStartWork(int nodes, double goalSeconds) implements Work {
             figures.put(FIRST_ACK, Ready.await(server, "ready"));
             server.up().ifPresent(up -> figures.put(READY, up.supervisor().millis() / 1e3));
             figures.put("CPU until then, s", server.cpuSeconds());
+            if (server.up().isPresent()) {
+                String data = server.up().orElseThrow().data().toString();
+                figures.put(DOWN, TimedCommand.run(lab.options().program(kind), "down", "--data", data));
+            }
         }
         return figures;
     }
