@@ -28,6 +28,7 @@ public abstract class CanvasControl extends Region {
     private final Theme theme;
     private final Lifetime life;
     private final BooleanProperty tabular = new SimpleBooleanProperty(this, "tabular");
+    private final Drawing drawing = new Drawing();
     private @Nullable FactsTable table;
     private boolean dirty = true;
     private double drawnWidth;
@@ -76,6 +77,11 @@ public abstract class CanvasControl extends Region {
     protected final void redraw() {
         dirty = true;
         requestLayout();
+    }
+
+    /// @param content all that the drawing shows, compared with that of the previous call
+    protected final void redrawIfChanged(Object content) {
+        drawing.of(content, this::redraw);
     }
 
     protected abstract void draw(GraphicsContext graphics, Palette palette, double width, double height);

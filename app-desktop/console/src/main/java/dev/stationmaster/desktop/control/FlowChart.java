@@ -57,7 +57,7 @@ public final class FlowChart extends CanvasControl {
                 .collect(Collectors.joining(", ")));
         setMinHeight(height(PITCH_MIN));
         setPrefHeight(height(PITCH_MAX));
-        redraw();
+        redrawIfChanged(List.of(source, prefix, branches));
     }
 
     private double height(double pitch) {

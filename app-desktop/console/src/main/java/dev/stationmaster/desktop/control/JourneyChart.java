@@ -64,7 +64,7 @@ public final class JourneyChart extends CanvasControl {
         where = place;
         setAccessibleText(sentence());
         setMinHeight(TOP + 20 + 64.0 * shown.size());
-        redraw();
+        redrawIfChanged(List.of(source, stored, where, lines));
     }
 
     /// Where it came from, and how it stands with each group now.

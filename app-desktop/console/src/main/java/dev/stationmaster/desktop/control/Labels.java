@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.control;
 
 import dev.stationmaster.desktop.i18n.Figures;
+import java.util.List;
 import java.util.function.Function;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -55,6 +56,14 @@ public final class Labels {
         Label label = text(text, "pill", "pill-" + tone);
         label.setMinWidth(Region.USE_PREF_SIZE);
         return label;
+    }
+
+    /// Setting the same style classes again would restyle and repaint the pill.
+    public static void setPillTone(Label pill, String tone) {
+        List<String> styles = List.of("label", "pill", "pill-" + tone);
+        if (!styles.equals(pill.getStyleClass())) {
+            pill.getStyleClass().setAll(styles);
+        }
     }
 
     public static Button button(String id, String text, Runnable action, String... styles) {

@@ -158,7 +158,8 @@ public final class LanesChart extends CanvasControl {
         disorderToken = isBroken ? "bad" : "muted";
         legend.setColors(groupToken, disorderToken);
         setAccessibleText(sentence());
-        refreshCard();
+        updateCard();
+        redrawIfChanged(List.of(scene.lanes(), List.copyOf(events), axis, token, isBroken, card.getText()));
     }
 
     private @Nullable Selection find(Mark wanted) {
@@ -216,12 +217,16 @@ public final class LanesChart extends CanvasControl {
     }
 
     public void refreshCard() {
+        updateCard();
+        redraw();
+    }
+
+    private void updateCard() {
         card.setText(VisibleText.lines(inspected == null ? hint : describe.apply(inspected.mark())));
         card.setVisible(!card.getText().isEmpty());
         if (inspected != null && isFocused()) {
             setAccessibleText(card.getText());
         }
-        redraw();
     }
 
     private void scroll(double pixels) {

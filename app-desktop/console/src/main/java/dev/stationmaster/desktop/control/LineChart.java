@@ -78,10 +78,14 @@ public final class LineChart extends CanvasControl {
     }
 
     public void show(ChartData next) {
+        boolean isChanged = !next.equals(data);
         data = next;
         summary = next.summary();
         setAccessibleText(summary);
-        redraw();
+        if (isChanged) {
+            // The charts of a crosshair share the width of their value axis.
+            crosshair.charts().forEach(chart -> chart.redraw());
+        }
     }
 
     public ChartData data() {

@@ -20,12 +20,13 @@ public final class Meter extends Region {
     /// Sets the filled part, 0..1; a negative or undefined value counts as unknown.
     public void set(double value) {
         fraction = Double.isNaN(value) ? 0 : Math.clamp(value, 0, 1);
-        requestLayout();
+        // A layout request would reach every ancestor, although only the fill changes.
+        layoutChildren();
     }
 
     @Override
     protected void layoutChildren() {
-        double width = fraction == 0 ? 0 : Math.max(THICK, getWidth() * fraction);
+        double width = fraction == 0 ? 0 : Math.max(THICK, snapSizeX(getWidth() * fraction));
         fill.resizeRelocate(0, 0, width, getHeight());
         fill.setVisible(width > 0);
     }

@@ -39,7 +39,7 @@ public final class StatePane<T> extends BorderPane {
     private final Map<ViewState.Reason, Offer> offers;
     private final StackPane middle = new StackPane();
     private final PauseTransition wait = new PauseTransition(BEFORE_SKELETON);
-    private boolean wasPlain;
+    private final Drawing drawing = new Drawing();
 
     public StatePane(Lifetime life, Node content, LiveModel<T> model, Map<ViewState.Reason, Offer> offers) {
         this.content = content;
@@ -48,16 +48,20 @@ public final class StatePane<T> extends BorderPane {
         getStyleClass().add("state-pane");
         middle.getChildren().add(content);
         setCenter(middle);
-        life.follow(model.stateProperty(), this::show);
+        life.follow(model.stateProperty(), state -> drawing.of(appearance(state), () -> show(state)));
+    }
+
+    /// What this pane shows of a state. Putting the content in its place again would repaint all of it.
+    private Object appearance(ViewState<T> state) {
+        return switch (state) {
+            case ViewState.Fresh<T> _ -> ViewState.Fresh.class;
+            case ViewState.Empty<T>(var reason, var value) -> List.of(reason, value != null);
+            case ViewState.Partial<T>(var _, var _, var missing) -> missing;
+            default -> state;
+        };
     }
 
     private void show(ViewState<T> state) {
-        boolean isPlain = state instanceof ViewState.Fresh<T>;
-        if (isPlain && wasPlain) {
-            // Each second: to put the content in its place again would lay out and paint all of it anew.
-            return;
-        }
-        wasPlain = isPlain;
         wait.stop();
         middle.getChildren().setAll(content);
         setTop(null);

@@ -145,7 +145,7 @@ class MemoryLeakTest {
     }
 
     /// With the short names of the sample data, and the dead letters of all stations.
-    private static List<Place> places() throws ReflectiveOperationException {
+    static List<Place> places() throws ReflectiveOperationException {
         return TruncatedTextTest.places().stream()
                 .map(place -> place instanceof Place.DeadLetters
                         ? new Place.DeadLetters("")

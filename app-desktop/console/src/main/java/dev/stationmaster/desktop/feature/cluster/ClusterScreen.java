@@ -13,6 +13,7 @@ import dev.stationmaster.desktop.control.PageHead;
 import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.control.WrappedColumn;
 import dev.stationmaster.desktop.feature.cluster.FirstStepsModel.Step;
 import dev.stationmaster.desktop.i18n.Figures;
@@ -66,6 +67,7 @@ public final class ClusterScreen implements Screen {
     private final ClusterModel model;
     private final Clock clock;
     private final PageHead head;
+    private final Label facts = Labels.text("", "key-value");
     private final VBox banner = new VBox();
     private final UpgradeModel upgrade;
     private final ClusterToolbar toolbar;
@@ -230,11 +232,9 @@ public final class ClusterScreen implements Screen {
         String trouble = ShellModel.trouble(model.live().state());
         int all = view.nodes().size();
         head.title().setText(desk.session().local() ? t("cluster.title") : t("cluster.title.named", view.name()));
-        String facts = facts(view);
+        facts.setText(VisibleText.line(facts(view)));
         String state = ShellModel.health(model.live().state());
-        headDrawing.of(
-                List.of(trouble, all, state, facts),
-                () -> head.beside(healthPill(state, trouble, all), Labels.text(facts, "key-value")));
+        headDrawing.of(List.of(trouble, all, state), () -> head.beside(healthPill(state, trouble, all), facts));
         boolean current = ShellModel.isCurrent(model.live().state());
         grid.show(view, state.equals("unknown"));
         banner(view);

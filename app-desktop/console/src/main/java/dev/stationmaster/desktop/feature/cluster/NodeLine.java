@@ -43,10 +43,17 @@ final class NodeLine extends Pane {
             cards.get(i).show(node, current, busy.contains(node.id()), nowMillis);
             if (i > 0) {
                 boolean whole = current && NodeCard.serves(node) && NodeCard.serves(nodes.get(i - 1));
-                links.get(i - 1).getStyleClass().setAll(whole ? "link-whole" : "link-broken");
-                links.get(i - 1).getStrokeDashArray().setAll(whole ? List.of() : List.of(1.0, 9.0));
-                links.get(i - 1).setStrokeLineCap(whole ? StrokeLineCap.BUTT : StrokeLineCap.ROUND);
+                showLink(links.get(i - 1), whole);
             }
+        }
+    }
+
+    private static void showLink(Line link, boolean whole) {
+        String style = whole ? "link-whole" : "link-broken";
+        if (!link.getStyleClass().contains(style)) {
+            link.getStyleClass().setAll(style);
+            link.getStrokeDashArray().setAll(whole ? List.of() : List.of(1.0, 9.0));
+            link.setStrokeLineCap(whole ? StrokeLineCap.BUTT : StrokeLineCap.ROUND);
         }
     }
 

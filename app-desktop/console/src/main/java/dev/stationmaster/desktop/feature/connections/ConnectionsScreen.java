@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
+import dev.stationmaster.desktop.control.Drawing;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
@@ -47,6 +48,7 @@ public final class ConnectionsScreen extends ModelScreen<ConnectionsModel> {
     private final HBox nodeCounts = Labels.row(6);
     private final ObservableValue<@Nullable Deed> disconnect;
     private final ConnectionDetails details;
+    private final Drawing countsDrawing = new Drawing();
     private boolean selectsFirstMatch;
     private boolean isUpdating;
 
@@ -172,9 +174,9 @@ public final class ConnectionsScreen extends ModelScreen<ConnectionsModel> {
         showDetails();
         placeholder.setText(view.silentNodes().isEmpty() ? "" : t("connections.unknown"));
         summary.setText(summary(view));
-        nodeCounts
+        countsDrawing.of(view.nodes(), () -> nodeCounts
                 .getChildren()
-                .setAll(view.nodes().stream().map(ConnectionsScreen::nodeCount).toList());
+                .setAll(view.nodes().stream().map(ConnectionsScreen::nodeCount).toList()));
     }
 
     private void showDetails() {

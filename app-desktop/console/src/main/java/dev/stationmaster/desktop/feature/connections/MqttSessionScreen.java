@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
+import dev.stationmaster.desktop.control.Drawing;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
@@ -46,6 +47,7 @@ public final class MqttSessionScreen extends ModelScreen<MqttSessionModel> {
     private final PageBar pages;
     private final Button connection;
     private final ObjectProperty<@Nullable Deed> delete = new SimpleObjectProperty<>();
+    private final Drawing headDrawing = new Drawing();
 
     public MqttSessionScreen(Desk desk, Lifetime life, MqttSessionModel model, Clock clock) {
         super("mqtt-session", model);
@@ -129,10 +131,11 @@ public final class MqttSessionScreen extends ModelScreen<MqttSessionModel> {
         if (delete.get() == null) {
             delete.set(MqttSessionActions.delete(desk, model, model.clientId(), this::openList));
         }
-        head.beside(Labels.pill(
-                session.online() ? Glyph.DOT : Glyph.RING,
-                MqttSessionText.state(session, clock.millis()),
-                session.online() ? "ok" : "plain"));
+        String state = MqttSessionText.state(session, clock.millis());
+        headDrawing.of(
+                state,
+                () -> head.beside(Labels.pill(
+                        session.online() ? Glyph.DOT : Glyph.RING, state, session.online() ? "ok" : "plain")));
         connection.setVisible(session.online());
         summary.show(details, clock.millis());
         Tables.update(table, details.filters(), Filter::filter);

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.CellLinks;
+import dev.stationmaster.desktop.control.DataTable;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
@@ -45,6 +46,7 @@ public final class MqttSessionsScreen extends ModelScreen<MqttSessionsModel> {
     private final ComboBox<Order> order = new ComboBox<>();
     private final PageBar pages;
     private final ObservableValue<@Nullable Deed> delete;
+    private long shownAtMillis;
 
     public MqttSessionsScreen(Desk desk, Lifetime life, MqttSessionsModel model, Clock clock) {
         super("mqtt-sessions", model);
@@ -146,11 +148,18 @@ public final class MqttSessionsScreen extends ModelScreen<MqttSessionsModel> {
         return Map.of(ViewState.Reason.NONE_EXIST, none, ViewState.Reason.NONE_MATCH, unmatched);
     }
 
+    private static List<String> ages(Row row, long nowMillis) {
+        return List.of(
+                MqttSessionText.state(row.session(), nowMillis), MqttSessionText.expiry(row.session(), nowMillis));
+    }
+
     private void show(MqttSessionsModel.Page page) {
         MqttSessionsView view = page.view();
         Tables.update(table, view.sessions(), row -> row.session().clientId());
         // Rows that are unchanged still show ages.
-        table.refresh();
+        long before = shownAtMillis;
+        shownAtMillis = clock.millis();
+        ((DataTable<Row>) table).redraw(row -> !ages(row, before).equals(ages(row, shownAtMillis)));
         pages.show(
                 t("sessions.summary", view.total(), Figures.count(view.total()), Figures.count(view.online())),
                 page.offset(),

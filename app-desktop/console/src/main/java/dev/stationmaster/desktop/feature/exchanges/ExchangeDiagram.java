@@ -120,8 +120,8 @@ final class ExchangeDiagram {
             getStyleClass().add("diagram-box");
         }
 
-        void show(String name, String second, String aside, String third) {
-            title.show(name, "");
+        void show(String name, String tag, String second, String aside, String third) {
+            title.show(name, tag);
             detail.show(second, aside);
             note.show(third, "");
             note.setVisible(!third.isEmpty());
@@ -234,6 +234,7 @@ final class ExchangeDiagram {
         }
         box.show(
                 ExchangeText.name(exchange.name()),
+                "",
                 ExchangeText.kind(exchange),
                 isMissing ? "" : content.rate(traffic == null ? null : (Double) traffic.perSecond()),
                 String.join(" · ", unroutable));
@@ -252,10 +253,10 @@ final class ExchangeDiagram {
                 .orElse("");
         box.show(
                 queue.name(),
+                queue.temporary() ? t("exchanges.temporary") : "",
                 t("exchanges.waiting", Figures.count(queue.waiting())),
                 t("exchanges.consumers", content.atLeast() + Figures.count(queue.consumers()), queue.consumers()),
                 deadLetters);
-        box.title.show(queue.name(), queue.temporary() ? t("exchanges.temporary") : "");
         box.setId("queue-" + queue.name());
         box.setAccessibleHelp(t("exchanges.queue.help", queue.station(), Figures.count(queue.unacknowledged())));
         box.setOnAction(_ -> onStation.accept(queue.station()));

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.CellLinks;
+import dev.stationmaster.desktop.control.Drawing;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
@@ -86,6 +87,7 @@ public final class GroupScreen implements Screen {
     private final Button pause;
     private final Button strict;
     private final HBox strictLink;
+    private final Drawing headDrawing = new Drawing();
     private boolean hasShownKeyBlock;
 
     /// @deprecated offers no *Keep longer*; use the constructor with `keepLonger`
@@ -329,23 +331,21 @@ public final class GroupScreen implements Screen {
         GroupsView.Row row = view.summary();
         session.update(head);
         boolean isTrouble = row.diagnosis().kind().needsSomebody();
-        Label diagnosis = Labels.pill(
-                isTrouble ? Glyph.TRIANGLE : Glyph.DOT,
-                GroupWords.diagnosis(row.diagnosis(), clock.millis()),
-                isTrouble ? "warn" : "ok");
-        Label station = Labels.pill(t("group.reads", StationName.of(row.station())), "accent");
-        head.beside(
-                diagnosis,
-                station,
-                Labels.text(
-                        t(
-                                "group.settings",
-                                row.members(),
-                                Figures.span(view.settings().ackWaitMillis()),
-                                view.settings().maxDeliver() < 0
-                                        ? t("group.unlimited")
-                                        : view.settings().maxDeliver()),
-                        "key-value"));
+        String diagnosis = GroupWords.diagnosis(row.diagnosis(), clock.millis());
+        String station = t("group.reads", StationName.of(row.station()));
+        String settings = t(
+                "group.settings",
+                row.members(),
+                Figures.span(view.settings().ackWaitMillis()),
+                view.settings().maxDeliver() < 0
+                        ? t("group.unlimited")
+                        : view.settings().maxDeliver());
+        headDrawing.of(
+                List.of(isTrouble, diagnosis, station, settings),
+                () -> head.beside(
+                        Labels.pill(isTrouble ? Glyph.TRIANGLE : Glyph.DOT, diagnosis, isTrouble ? "warn" : "ok"),
+                        Labels.pill(station, "accent"),
+                        Labels.text(settings, "key-value")));
         ledger.show(view.ledger());
         damage.setText(GroupWords.damage(view.damage()));
         filters.setText(

@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
+import dev.stationmaster.desktop.control.Drawing;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
@@ -76,6 +77,7 @@ public final class GroupsScreen extends ModelScreen<GroupsModel> {
     private final VBox chosen = new VBox(10);
     private final VBox moved = new VBox();
     private final Card chosenCard = Card.titled("").with(chosen);
+    private final Drawing headDrawing = new Drawing();
     private GroupsView seen = new GroupsView(List.of(), 0, 0, 0, 0, 0, List.of());
 
     /// @deprecated offers no *Keep longer*; use the constructor with `keepLonger`
@@ -284,12 +286,13 @@ public final class GroupsScreen extends ModelScreen<GroupsModel> {
         long trouble = view.groups().stream()
                 .filter(row -> row.diagnosis().kind().needsSomebody())
                 .count();
-        head.beside(
-                trouble > 0
-                        ? Labels.pill(Glyph.TRIANGLE, t("groups.trouble", trouble, view.total()), "warn")
-                        : view.missing().isEmpty()
-                                ? Labels.pill(Glyph.DOT, t("groups.fine", view.total()), "ok")
-                                : Labels.pill(Glyph.TRIANGLE, t("groups.incomplete"), "warn"));
+        boolean isFine = trouble == 0 && view.missing().isEmpty();
+        String health = trouble > 0
+                ? t("groups.trouble", trouble, view.total())
+                : isFine ? t("groups.fine", view.total()) : t("groups.incomplete");
+        headDrawing.of(
+                health,
+                () -> head.beside(Labels.pill(isFine ? Glyph.DOT : Glyph.TRIANGLE, health, isFine ? "ok" : "warn")));
         String lag = (view.missing().isEmpty() ? "" : "≥ ") + Figures.count(view.lag());
         sum.setText(
                 view.notRead() == 0

@@ -151,11 +151,7 @@ public final class JourneyScreen implements Screen {
         Optional<JourneyStory.Summary> trouble = story.summary();
         group = trouble.map(JourneyStory.Summary::group).orElse("");
         badge.setText(trouble.map(JourneyStory.Summary::badge).orElse(""));
-        badge.getStyleClass()
-                .setAll(
-                        "label",
-                        "pill",
-                        "pill-" + trouble.map(JourneyStory.Summary::tone).orElse("plain"));
+        Labels.setPillTone(badge, trouble.map(JourneyStory.Summary::tone).orElse("plain"));
         summary.setText(VisibleText.line(trouble.map(JourneyStory.Summary::text).orElse("")));
         known.setText(story.coverage());
         value.setDisable(view.deleted());

@@ -183,7 +183,7 @@ final class OrderScreen implements TabScreen {
                 .map(Verdict::of)
                 .orElseGet(() -> Verdict.of(view, clock.millis()));
         badge.setText(verdict.badge());
-        badge.getStyleClass().setAll("label", "pill", "pill-" + verdict.tone());
+        Labels.setPillTone(badge, verdict.tone());
         found.setText(verdict.findings() == 0 ? "" : t("order.found", verdict.findings()));
         claim.setText(verdict.claim());
         evidence.setText(verdict.evidence());
@@ -193,7 +193,7 @@ final class OrderScreen implements TabScreen {
 
     private void showScope(OrderView view) {
         int spreadKeys = view.keys() == null ? 0 : view.keys().inSeveralPartitions();
-        across.getStyleClass().setAll("label", "pill", spreadKeys > 0 ? "pill-warn" : "pill-accent");
+        Labels.setPillTone(across, spreadKeys > 0 ? "warn" : "accent");
         if (spreadKeys > 0) {
             across.setText(t("order.across.keys"));
             acrossText.setText(t("order.across.keys.text", spreadKeys));

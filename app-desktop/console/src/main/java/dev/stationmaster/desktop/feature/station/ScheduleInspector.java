@@ -14,6 +14,7 @@ import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
 import dev.stationmaster.gateway.contract.SchedulesView.Schedule;
 import java.util.Base64;
+import java.util.Objects;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -65,11 +66,13 @@ final class ScheduleInspector {
         String reason = row == null ? "" : row.holdReason();
         held.setText(reason.isEmpty() ? "" : t("schedules.held.reason", reason));
         held.setVisible(!reason.isEmpty());
+        if (Objects.equals(place, selected)) {
+            return;
+        }
+        selected = place;
         if (place == null) {
-            selected = null;
             showNote(t("schedules.choose"));
-        } else if (!place.equals(selected)) {
-            selected = place;
+        } else {
             load(place);
         }
     }

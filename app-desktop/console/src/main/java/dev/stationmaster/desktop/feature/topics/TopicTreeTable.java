@@ -41,6 +41,7 @@ final class TopicTreeTable {
     private final RowNumbers numbers = new RowNumbers();
     private final DataTable<Integer> table = (DataTable<Integer>) Tables.<Integer>table("topics");
     private TopicsModel.@Nullable Window window;
+    private long shownAtMillis;
     private boolean isUpdating;
     private boolean isViewportDue;
 
@@ -81,17 +82,29 @@ final class TopicTreeTable {
     }
 
     void show(TopicsModel.Window next) {
+        TopicsModel.Window previous = window;
+        long previousMillis = shownAtMillis;
         window = next;
+        shownAtMillis = clock.millis();
         isUpdating = true;
         numbers.resize(next.tree().rowCount());
         if (!isSelectionPending) {
             restoreSelection(next);
         }
         isUpdating = false;
-        table.redraw(_ -> true);
+        table.redraw(index -> previous == null
+                || !content(previous, index, previousMillis).equals(content(next, index, shownAtMillis)));
         if (isSelectionPending) {
             onSelected();
         }
+    }
+
+    private static Optional<List<Object>> content(TopicsModel.Window window, int index, long nowMillis) {
+        return window.row(index).map(row -> List.of(row, age(row, nowMillis)));
+    }
+
+    private static String age(TopicTree.Row row, long nowMillis) {
+        return row.value() == null ? "" : TopicText.age(row.value(), nowMillis);
     }
 
     /// Rows move when topics come and go above them.
@@ -134,8 +147,7 @@ final class TopicTreeTable {
                 figure("topics", row -> row.topicsBelow() == 0 ? "" : Figures.count(row.topicsBelow()));
         TableColumn<Integer, Integer> retained = column("retained", 70, TopicTreeTable::drawRetained, "figure");
         TableColumn<Integer, Integer> rate = figure("rate", row -> Figures.rate(row.perSecond()));
-        TableColumn<Integer, Integer> age =
-                figure("age", row -> row.value() == null ? "" : TopicText.age(row.value(), clock.millis()));
+        TableColumn<Integer, Integer> age = figure("age", row -> age(row, clock.millis()));
         table.getColumns()
                 .setAll(List.of(
                         column("topic", 180, this::drawName, "mono", Tables.NAME),
