@@ -55,6 +55,19 @@ public interface EmbeddedDatabase {
         return new EmbeddedPostgres(config);
     }
 
+    /// As [#of(Config)], but a new disposable database is a copy of `template` with a password of its own. If the
+    /// template is unusable, the database is initialized as usual.
+    static EmbeddedDatabase of(Config config, Path template) {
+        return new EmbeddedPostgres(config, template);
+    }
+
+    /// Creates and migrates a new database, stops it, and saves it in the file `template`.
+    ///
+    /// @throws EmbeddedDatabaseException if that fails
+    static void writeTemplate(Config config, Path template) {
+        new EmbeddedPostgres(config).writeTemplate(template);
+    }
+
     /// Dumps a stopped database, so that a release with a later major version of PostgreSQL can load it at its start.
     /// The next start of any release deletes the dump.
     ///

@@ -25,6 +25,12 @@ public final class PasswordHash {
         return !hash.isEmpty() && verifier().verify(bytes(password), hash.getBytes(StandardCharsets.US_ASCII)).verified;
     }
 
+    /// Loads and compiles the algorithm with the cheapest possible hash, so that the first login does not wait for
+    /// that.
+    public static void warmUp() {
+        var _ = matches("-", "$2a$04$" + ".".repeat(53));
+    }
+
     private static BCrypt.Hasher hasher() {
         return BCrypt.with(BCrypt.Version.VERSION_2A, longPasswords());
     }

@@ -10,6 +10,11 @@ public interface UserStore extends VersionedStore {
 
     Optional<User> byName(String name);
 
+    /// Empty until root has been created.
+    default Optional<String> rootPasswordHash() {
+        return byName("root").map(User::passwordHash);
+    }
+
     /// Stores a new user with its permissions.
     ///
     /// @return the user with its id, empty when the name is taken

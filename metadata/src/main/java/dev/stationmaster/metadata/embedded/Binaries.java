@@ -7,7 +7,8 @@ import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -17,8 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
-import java.util.zip.CheckedOutputStream;
+import java.util.zip.CRC32;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.tukaani.xz.XZInputStream;
@@ -29,8 +29,9 @@ final class Binaries {
     /// Names what was unpacked: the archive, then size and path of each file.
     private static final String LIST = "unpacked";
 
-    /// Holds the CRC-32C of the listed files. They are too many to fsync, so a power cut can leave zeros in them.
-    private static final String CHECKSUM = "unpacked.crc32c";
+    /// Holds the CRC-32 of the listed files. They are too many to fsync, so a power cut can leave zeros in them.
+    /// The C1 compiler has an intrinsic for this checksum, but on x86 none for CRC-32C.
+    private static final String CHECKSUM = "unpacked.crc32";
 
     /// PostgreSQL for Windows needs these libraries of Visual C++, which a new Windows lacks and the JDK has.
     private static final List<String> VISUAL_CPP = List.of("vcruntime140.dll", "vcruntime140_1.dll", "msvcp140.dll");
@@ -72,7 +73,7 @@ final class Binaries {
             Path aside = directory.resolveSibling(directory.getFileName() + ".unpacking");
             delete(aside);
             Binaries original = new Binaries(prepared);
-            if (original.isUnpacked(content)) {
+            if (original.isUnpacked(content) && original.isIntact()) {
                 Files.createDirectories(aside.toAbsolutePath().getParent());
                 original.copyTo(aside);
             } else {
@@ -99,7 +100,8 @@ final class Binaries {
     boolean tryLink() {
         String archive = archive();
         try (InputStream in = Binaries.class.getResourceAsStream(archive)) {
-            if (in == null || !new Binaries(prepared).isUnpacked(describe(archive, in))) {
+            Binaries original = new Binaries(prepared);
+            if (in == null || !original.isUnpacked(describe(archive, in)) || !original.isIntact()) {
                 return false;
             }
             if (!Files.isSymbolicLink(directory)) {
@@ -164,10 +166,13 @@ final class Binaries {
 
     private static String checksum(Path tree) throws IOException {
         List<String> lines = Files.readAllLines(tree.resolve(LIST), StandardCharsets.ISO_8859_1);
-        CRC32C crc = new CRC32C();
-        try (OutputStream out = new CheckedOutputStream(OutputStream.nullOutputStream(), crc)) {
-            for (String line : lines.subList(1, lines.size())) {
-                Files.copy(tree.resolve(line.substring(line.indexOf(' ') + 1)), out);
+        CRC32 crc = new CRC32();
+        ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 18);
+        for (String line : lines.subList(1, lines.size())) {
+            try (FileChannel file = FileChannel.open(tree.resolve(line.substring(line.indexOf(' ') + 1)))) {
+                while (file.read(buffer.clear()) >= 0) {
+                    crc.update(buffer.flip());
+                }
             }
         }
         return Long.toHexString(crc.getValue());

@@ -3,7 +3,9 @@ package dev.stationmaster.metadata.embedded;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
 import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.OperatingSystem;
+import dev.stationmaster.metadata.ProcessExit;
 import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,13 +47,24 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
     private final OperatingSystem system;
     private final Config config;
     private final Binaries binaries;
+    private final Optional<Path> template;
     private volatile @Nullable Running running;
 
     public EmbeddedPostgres(Config config) {
         this(config, OperatingSystem.current());
     }
 
+    /// See [EmbeddedDatabase#of(Config, Path)].
+    public EmbeddedPostgres(Config config, Path template) {
+        this(config, OperatingSystem.current(), Optional.of(template));
+    }
+
     EmbeddedPostgres(Config config, OperatingSystem system) {
+        this(config, system, Optional.empty());
+    }
+
+    private EmbeddedPostgres(Config config, OperatingSystem system, Optional<Path> template) {
+        this.template = template;
         this.system = system;
         this.config = config;
         this.binaries = new Binaries(config.binariesDirectory());
@@ -65,6 +77,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
         }
         endLeftOver();
         new MajorUpgrade(config).prepareStart();
+        template.ifPresent(file -> new DatabaseTemplate(file).maybeCopy(config, binaries));
         new DatabaseFiles(config, binaries).make(USER);
         PostmasterFile.disown(config.dataDirectory());
         long giveUp = System.nanoTime() + CRASH_PATIENCE.toNanos();
@@ -93,6 +106,18 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
         if (server != null && server.process().isAlive()) {
             end(server.process(), patience);
         }
+    }
+
+    /// See [EmbeddedDatabase#writeTemplate].
+    public void writeTemplate(Path file) {
+        try {
+            start();
+            MetadataStores.migrate(connection());
+            DatabaseTemplate.shrink(connection());
+        } finally {
+            stop(START_PATIENCE);
+        }
+        new DatabaseTemplate(file).write(config.dataDirectory());
     }
 
     /// See [EmbeddedDatabase#dump].
@@ -242,7 +267,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
 
     private void end(ProcessHandle process, Duration patience) {
         tell(process, "INT");
-        if (ended(process, patience)) {
+        if (ProcessExit.await(process, patience)) {
             return;
         }
         LOG.warn(
@@ -250,14 +275,16 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
                 process.pid(),
                 patience.toSeconds());
         tell(process, "QUIT");
-        if (!ended(process, Duration.ofSeconds(5))) {
+        if (!ProcessExit.await(process, Duration.ofSeconds(5))) {
             process.destroyForcibly();
-            ended(process, Duration.ofSeconds(5));
+            ProcessExit.await(process, Duration.ofSeconds(5));
         }
     }
 
     /// A signal by the bundled `pg_ctl`, since Java can only send two of them, and neither is a fast shutdown.
     private void tell(ProcessHandle process, String signal) {
+        // A canceled caller must still stop its server.
+        boolean isInterrupted = Thread.interrupted();
         try {
             List<String> command = new ArrayList<>(CommandPrefix.words());
             command.addAll(
@@ -266,18 +293,10 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
         } catch (EmbeddedDatabaseException | IOException cause) {
             LOG.warn("Failed to send {} to PostgreSQL (pid {}): {}", signal, process.pid(), cause.getMessage());
             process.destroy();
-        }
-    }
-
-    private static boolean ended(ProcessHandle process, Duration patience) {
-        try {
-            process.onExit().get(patience.toMillis(), TimeUnit.MILLISECONDS);
-            return true;
-        } catch (TimeoutException | java.util.concurrent.ExecutionException cause) {
-            return !process.isAlive();
-        } catch (InterruptedException cause) {
-            Thread.currentThread().interrupt();
-            return !process.isAlive();
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package dev.stationmaster.metadata.embedded;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,8 +29,15 @@ final class Program {
     ///
     /// @throws IOException with the program's own words when it failed
     static void run(List<String> command, Duration patience) throws IOException {
+        run(command, "", patience);
+    }
+
+    /// @param input a few lines at most, which fit into the pipe
+    static void run(List<String> command, String input, Duration patience) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        process.getOutputStream().close();
+        try (OutputStream out = process.getOutputStream()) {
+            out.write(input.getBytes(StandardCharsets.UTF_8));
+        }
         CompletableFuture<String> output = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> output.complete(read(process)));
         try {

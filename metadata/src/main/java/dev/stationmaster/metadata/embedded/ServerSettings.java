@@ -65,6 +65,8 @@ final class ServerSettings {
                 "--username=" + user,
                 "--pwfile=" + passwordFile,
                 "--auth=scram-sha-256",
+                // Key stretching adds nothing to a cluster's 192 random bits, and costs each new JVM 0.1 s.
+                "--set=scram_iterations=16",
                 "--encoding="
                         + templateEncoding(
                                 OperatingSystem.current(),
@@ -86,6 +88,14 @@ final class ServerSettings {
         List<String> command = new ArrayList<>(
                 List.of(program.toString(), "-D", config.dataDirectory().toString(), "-p", "" + config.port()));
         settings(config).forEach(setting -> command.addAll(List.of("-c", setting.getKey() + "=" + setting.getValue())));
+        return command;
+    }
+
+    /// A server that opens no port, and runs the statements on its standard input.
+    static List<String> singleUser(Path program, EmbeddedDatabase.Config config) {
+        List<String> command = server(program, config);
+        command.add(1, "--single");
+        command.addAll(List.of("-c", "exit_on_error=on", "postgres"));
         return command;
     }
 

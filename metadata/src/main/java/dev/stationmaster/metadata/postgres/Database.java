@@ -26,6 +26,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
 import org.jdbi.v3.core.argument.Argument;
 import org.jdbi.v3.postgres.PostgresPlugin;
+import org.jspecify.annotations.Nullable;
 
 /// The pool and the one place that turns database errors into ours. Each call is one transaction and leaves no session
 /// state behind, because a pooler may run the next one on another server connection. Thread-safe.
@@ -52,9 +53,9 @@ final class Database implements AutoCloseable {
     private static final String ENDED_AS_SILENT = "25P03";
 
     private final HikariDataSource pool;
-    private final Jdbi jdbi;
     private final String where;
     private final Runnable beforeCall;
+    private @Nullable Jdbi jdbi;
 
     Database(MetadataConfig config) {
         this(config, () -> {});
@@ -67,7 +68,6 @@ final class Database implements AutoCloseable {
     private Database(HikariConfig config, String jdbcUrl, Runnable beforeCall) {
         this.beforeCall = beforeCall;
         pool = new HikariDataSource(config);
-        jdbi = Jdbi.create(this::borrow).installPlugin(new PostgresPlugin());
         where = jdbcUrl;
     }
 
@@ -82,6 +82,14 @@ final class Database implements AutoCloseable {
         } catch (HikariPool.PoolInitializationException cause) {
             throw unavailable(config.jdbcUrl(), cause);
         }
+    }
+
+    /// Created at its first use, which keeps it out of a node's and the supervisor's start.
+    private synchronized Jdbi jdbi() {
+        if (jdbi == null) {
+            jdbi = Jdbi.create(this::borrow).installPlugin(new PostgresPlugin());
+        }
+        return jdbi;
     }
 
     private Connection borrow() throws SQLException {
@@ -106,7 +114,7 @@ final class Database implements AutoCloseable {
     <T> T call(Function<Handle, T> work) {
         beforeCall.run();
         try {
-            return jdbi.inTransaction(handle -> {
+            return jdbi().inTransaction(handle -> {
                 handle.execute("set local idle_in_transaction_session_timeout = '" + SILENT_SECONDS_MAX + "s'");
                 return work.apply(handle);
             });
@@ -119,13 +127,13 @@ final class Database implements AutoCloseable {
     <T> T read(Function<Handle, T> query) {
         beforeCall.run();
         try {
-            return jdbi.withHandle(query::apply);
+            return jdbi().withHandle(query::apply);
         } catch (JdbiException cause) {
             throw translated(cause);
         }
     }
 
-    /// The first value of a query without parameters. For polls: a Jdbi handle costs more than such a query.
+    /// The first value of a query without parameters. For polls and starts: a Jdbi handle costs more than such a query.
     Optional<String> scalar(String sql) {
         beforeCall.run();
         try (Connection connection = borrow()) {

@@ -83,7 +83,8 @@ final class PostgresJobStore implements JobStore {
     @Override
     public Optional<Job> take(String holder, Duration time) {
         // Gateways poll this, and there is rarely a job.
-        if (database.scalar("select id from jobs where state = 'running' limit 1").isEmpty()) {
+        if (database.scalar("select id from jobs where state = 'running' limit 1")
+                .isEmpty()) {
             return Optional.empty();
         }
         return database.call(handle -> handle.createQuery(

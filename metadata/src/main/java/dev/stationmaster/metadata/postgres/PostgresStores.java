@@ -18,7 +18,6 @@ import dev.stationmaster.metadata.UserStore;
 import dev.stationmaster.metadata.postgres.migration.Migrations;
 import java.util.List;
 import java.util.Optional;
-import org.jdbi.v3.core.Handle;
 
 /// All stores over one pool. Thread-safe.
 public final class PostgresStores implements MetadataStores {
@@ -116,7 +115,7 @@ public final class PostgresStores implements MetadataStores {
     @Override
     public MetadataStatus status() {
         try {
-            int found = database.call(PostgresStores::schemaVersion);
+            int found = schemaVersion();
             return found == Migrations.VERSION
                     ? new MetadataStatus.Ready(found)
                     : new MetadataStatus.WrongSchema(found, Migrations.VERSION);
@@ -138,17 +137,11 @@ public final class PostgresStores implements MetadataStores {
     }
 
     /// 0 where nothing was ever migrated.
-    private static int schemaVersion(Handle handle) {
-        boolean present = handle.createQuery("select to_regclass(:table) is not null")
-                .bind("table", Migrations.HISTORY)
-                .mapTo(Boolean.class)
-                .one();
-        if (!present) {
-            return 0;
-        }
-        return handle.createQuery("select coalesce(max(version::int), 0) from " + Migrations.HISTORY
-                        + " where success and version is not null")
-                .mapTo(Integer.class)
-                .one();
+    private int schemaVersion() {
+        String latest = "select max(version::int) from " + Migrations.HISTORY + " where success";
+        return database.scalar("select to_regclass('" + Migrations.HISTORY + "')")
+                .flatMap(_ -> database.scalar(latest))
+                .map(Integer::parseInt)
+                .orElse(0);
     }
 }

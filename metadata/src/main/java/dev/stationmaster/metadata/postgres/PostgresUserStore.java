@@ -38,6 +38,11 @@ final class PostgresUserStore implements UserStore {
     }
 
     @Override
+    public Optional<String> rootPasswordHash() {
+        return database.scalar("select password_hash from users where name = 'root'");
+    }
+
+    @Override
     public Optional<User> create(User user) {
         return database.call(handle -> {
             Optional<Integer> id = handle.createQuery("""
