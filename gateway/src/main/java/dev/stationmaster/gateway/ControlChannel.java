@@ -25,7 +25,6 @@ import org.slf4j.LoggerFactory;
 /// owner alone with a port of the loopback and two secrets, `PORT CALL ANSWER`. The caller sends the first, since
 /// anybody can reach a port. The listener answers with the second, since anybody can take the port of a dead one.
 public final class ControlChannel implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(ControlChannel.class);
     private static final String LOOPBACK = "127.0.0.1";
     private static final int SECRET_BYTES = 32;
 
@@ -47,10 +46,10 @@ public final class ControlChannel implements AutoCloseable {
         try {
             return onSocket(path);
         } catch (IOException | UnsupportedOperationException none) {
-            log.info(
-                    "Failed to create a Unix domain socket at {} ({}); using a loopback port instead",
-                    path,
-                    none.getMessage());
+            log().info(
+                            "Failed to create a Unix domain socket at {} ({}); using a loopback port instead",
+                            path,
+                            none.getMessage());
             return onLoopback(path);
         }
     }
@@ -166,5 +165,10 @@ public final class ControlChannel implements AutoCloseable {
 
     private static boolean isPosix(Path path) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    /// Not a field, so that a command with nothing to log does not initialize Logback.
+    private static Logger log() {
+        return LoggerFactory.getLogger(ControlChannel.class);
     }
 }

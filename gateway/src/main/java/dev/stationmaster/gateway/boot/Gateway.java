@@ -45,6 +45,7 @@ import dev.stationmaster.gateway.status.Readiness;
 import dev.stationmaster.gateway.user.UserNews;
 import dev.stationmaster.metadata.DatabaseStartup;
 import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.MetadataStatus;
 import dev.stationmaster.metadata.MetadataStores;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,6 +56,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -184,8 +186,11 @@ public final class Gateway implements AutoCloseable {
         this.sweeper = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("sweeper").factory());
         Future<?> firstQuery = sweeper.submit(users::maybeLook);
+        // That query gives up during a long recovery or migration.
+        BooleanSupplier isDatabaseReady =
+                () -> firstQuery.isDone() && metadata.status() instanceof MetadataStatus.Ready;
         try {
-            this.addresses = open(config, settings, clock, () -> gate.awaitDependencies(firstQuery::isDone));
+            this.addresses = open(config, settings, clock, () -> gate.awaitDependencies(isDatabaseReady));
         } catch (IOException e) {
             close();
             throw e;

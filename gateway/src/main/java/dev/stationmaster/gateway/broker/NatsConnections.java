@@ -17,8 +17,6 @@ import org.slf4j.LoggerFactory;
 /// Opens connections of the NATS Java client that can receive any header (read them with [NatsHeaders#read]) and that
 /// reconnect when their reader thread fails.
 public final class NatsConnections {
-    private static final Logger log = LoggerFactory.getLogger(NatsConnections.class);
-
     private NatsConnections() {}
 
     /// @param readerThreads creates the thread that reads from the socket
@@ -49,10 +47,10 @@ public final class NatsConnections {
                     && current.getStatus() != Connection.Status.CLOSED
                     && task instanceof Future<?> reader
                     && reader.state() == Future.State.FAILED) {
-                log.warn(
-                        "Failed to read from broker {}; reconnecting",
-                        current.getConnectedUrl(),
-                        reader.exceptionNow());
+                log().warn(
+                                "Failed to read from broker {}; reconnecting",
+                                current.getConnectedUrl(),
+                                reader.exceptionNow());
                 reconnect(current);
             }
         }
@@ -61,10 +59,15 @@ public final class NatsConnections {
             try {
                 connection.forceReconnect(ForceReconnectOptions.FORCE_CLOSE_INSTANCE);
             } catch (IOException e) {
-                log.warn("Failed to reconnect to a broker: {}", e.getMessage());
+                log().warn("Failed to reconnect to a broker: {}", e.getMessage());
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /// Not a field, so that a command with nothing to log does not initialize Logback.
+    private static Logger log() {
+        return LoggerFactory.getLogger(NatsConnections.class);
     }
 }

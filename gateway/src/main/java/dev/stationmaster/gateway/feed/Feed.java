@@ -49,7 +49,8 @@ public final class Feed {
         this.isPrimary = isPrimary;
     }
 
-    /// Starts the feed if the link is up. Call it until [#isStarted]; the link keeps the subscription across reconnects.
+    /// Starts the feed if the link is up. Call it until [#isStarted]; the link keeps the subscription across
+    /// reconnects.
     public synchronized void maybeStart() {
         if (subscribed || !link.isConnected()) {
             return;

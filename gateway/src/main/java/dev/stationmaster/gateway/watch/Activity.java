@@ -1,7 +1,6 @@
 package dev.stationmaster.gateway.watch;
 
 import java.time.Duration;
-import java.util.Objects;
 import java.util.function.LongSupplier;
 
 /// Decides whether the cluster is idle: healthy, unchanged and without a viewer for a while. Thread-safe.
@@ -25,7 +24,6 @@ final class Activity {
 
     synchronized void onSample(Sample sample) {
         boolean isQuiet = sample.isHealthy()
-                && received(sample) == received(previous)
                 && sample.stations().equals(previous.stations())
                 && sample.streams().equals(previous.streams());
         if (!isQuiet) {
@@ -36,13 +34,5 @@ final class Activity {
 
     synchronized boolean isIdle() {
         return nanos.getAsLong() - activeNanos >= IDLE_AFTER.toNanos();
-    }
-
-    /// Messages from clients, including those that no stream stores.
-    private static long received(Sample sample) {
-        return sample.cluster().stream()
-                .flatMap(cluster -> cluster.nodeList().stream())
-                .mapToLong(node -> Objects.requireNonNullElse(node.inMsgs(), 0L))
-                .sum();
     }
 }

@@ -59,6 +59,20 @@ public record Sample(
         this(atNanos, atMillis, cluster, stations, streams, leaders, missing, QueueDirectory.NONE);
     }
 
+    /// The same figures at a later time.
+    Sample later(long nanos) {
+        return new Sample(
+                atNanos + nanos,
+                atMillis + TimeUnit.NANOSECONDS.toMillis(nanos),
+                cluster,
+                stations,
+                streams,
+                leaders,
+                missing,
+                queues,
+                sessions);
+    }
+
     /// Whether the wall clock has moved apart from the monotonic one since this sample: it was set, or the machine
     /// slept.
     boolean isBeforeClockJump(long nowNanos, long nowMillis) {

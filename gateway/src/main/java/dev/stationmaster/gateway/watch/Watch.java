@@ -24,13 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps a [Picture] of the cluster fresh, round by round, whether somebody looks or not.
-/// An idle cluster (see [Activity]) is polled less often. Thread-safe.
+/// An idle cluster (see [Activity]) is polled again when its [QuietPeriod] ends. Thread-safe.
 public final class Watch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Watch.class);
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    /// Added to the interval while idle. The history fills in the seconds between such rounds.
-    private static final long IDLE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(2500);
     private static final Duration LOOK_WAIT = Duration.ofSeconds(2);
@@ -42,6 +39,7 @@ public final class Watch implements AutoCloseable {
     /// Rates are taken over this many rounds, which makes them calm and still quick.
     private static final int RATE_ROUNDS = 3;
 
+    private final BrokerLink link;
     private final Poller poller;
     private final History history;
     private final Events events;
@@ -72,6 +70,7 @@ public final class Watch implements AutoCloseable {
     /// @param deadLetters how many there are, as far as that is known; never waits
     /// @param directory where it is kept what was seen
     public Watch(BrokerLink link, History history, Events events, Supplier<OptionalLong> deadLetters, Path directory) {
+        this.link = link;
         this.poller = new Poller(link);
         this.history = history;
         this.events = events;
@@ -228,23 +227,62 @@ public final class Watch implements AutoCloseable {
             while (left > 0 && looksAnew == 0) {
                 left = wanted.awaitNanos(left);
             }
-            pauseWhileIdle(IDLE_PAUSE_NANOS - Math.max(0, nanos));
+            if (isIdle()) {
+                pauseWhileIdle();
+            }
             isUnderWay = true;
         } finally {
             lock.unlock();
         }
     }
 
+    private boolean isIdle() {
+        return activity.isIdle() && !events.hasReaders() && picture.sample().isHealthy();
+    }
+
     /// Called with the lock.
-    private void pauseWhileIdle(long nanos) throws InterruptedException {
-        long left = nanos;
-        while (left > 0 && activity.isIdle() && !events.hasReaders()) {
-            isPostponed = true;
-            left = wanted.awaitNanos(left);
+    private void pauseWhileIdle() throws InterruptedException {
+        isPostponed = true;
+        try (QuietPeriod quiet = new QuietPeriod(link, picture.sample())) {
+            quiet.begin(this::wakeUp);
+            while (quiet.continues(System.nanoTime(), System.currentTimeMillis())
+                    && activity.isIdle()
+                    && !events.hasReaders()) {
+                if (!Long.valueOf(0).equals(picture.lag())) {
+                    // The warnings about a backlog depend on its age.
+                    takeUnchanged(quiet.takeSamples());
+                }
+                var _ = wanted.awaitNanos(QuietPeriod.CHECK_NANOS);
+            }
+            takeUnchanged(quiet.takeSamples());
+        } catch (RuntimeException e) {
+            log.warn("Failed to wait for activity in the cluster: {}", e.toString());
         }
-        // One idle interval spans as much time as the usual window of a rate.
-        while (isPostponed && samples.size() > 1) {
-            samples.removeFirst();
+    }
+
+    private void wakeUp() {
+        lock.lock();
+        try {
+            wanted.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Continues history, trends and the window of the rates as if each second had been sampled.
+    private void takeUnchanged(List<Sample> unchanged) {
+        if (unchanged.isEmpty()) {
+            return;
+        }
+        for (Sample sample : unchanged) {
+            Picture next = new Derivation(sample, picture.sample()).picture(picture);
+            trends.take(next);
+            unreadEvents.take(next, trends);
+            recorder.take(next);
+        }
+        samples.clear();
+        for (int round = 0; round < RATE_ROUNDS; round++) {
+            samples.addFirst(unchanged.getLast().later(-round * INTERVAL_NANOS));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.LongAdder;
 /// What this node's client connections have done since its start. Thread-safe. "In" is from clients to the server.
 public final class NodeCounters {
     private final LongAdder inMessages = new LongAdder();
+    private final LongAdder inUserMessages = new LongAdder();
     private final LongAdder inBytes = new LongAdder();
     private final LongAdder outMessages = new LongAdder();
     private final LongAdder outBytes = new LongAdder();
@@ -17,6 +18,12 @@ public final class NodeCounters {
 
     /// Bytes are headers plus payload.
     public void received(long messages, long bytes) {
+        inUserMessages.add(messages);
+        receivedInternally(messages, bytes);
+    }
+
+    /// From one of the product's own connections, such as the gateway's polls.
+    public void receivedInternally(long messages, long bytes) {
         inMessages.add(messages);
         inBytes.add(bytes);
     }
@@ -61,6 +68,11 @@ public final class NodeCounters {
 
     public long inMessages() {
         return inMessages.sum();
+    }
+
+    /// Without those of the product's own connections.
+    public long inUserMessages() {
+        return inUserMessages.sum();
     }
 
     public long inBytes() {

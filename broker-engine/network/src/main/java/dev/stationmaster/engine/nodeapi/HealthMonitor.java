@@ -83,11 +83,11 @@ public final class HealthMonitor {
         this.ticker = ticker;
     }
 
-    /// Starts the periodic assessments. A replica that lags or is unhealthy keeps the node from becoming idle.
+    /// Starts the periodic assessments. A problem, or a replica that lags, keeps the node from becoming idle.
     public Worker start(IdleDetector idle, Consumer<NodeHealth> onAssessed) {
         Runnable turn = () -> {
             NodeHealth health = assess();
-            if (!health.replicas().stream().allMatch(HealthMonitor::isCaughtUp)) {
+            if (health.reason().isPresent() || !health.replicas().stream().allMatch(HealthMonitor::isCaughtUp)) {
                 idle.onActivity();
             }
             onAssessed.accept(health);

@@ -310,7 +310,11 @@ public final class Session implements Connection {
     /// Only the event loop writes these, so reading and writing apart is safe.
     @SuppressWarnings("NonAtomicVolatileUpdate")
     private void count() {
-        services.counters().received(chunkMessages, chunkBytes);
+        if (identity.internal()) {
+            services.counters().receivedInternally(chunkMessages, chunkBytes);
+        } else {
+            services.counters().received(chunkMessages, chunkBytes);
+        }
         inMessages = inMessages + chunkMessages;
         inBytes = inBytes + chunkBytes;
         chunkMessages = 0;

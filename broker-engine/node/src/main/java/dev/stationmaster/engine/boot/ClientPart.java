@@ -293,6 +293,10 @@ final class ClientPart {
         return open == null ? -1 : open.port();
     }
 
+    long inUserMessages() {
+        return counters.inUserMessages();
+    }
+
     /// Figures of this node's clients, by their JSON names.
     Map<String, Object> figures() {
         Map<String, Object> figures = new LinkedHashMap<>();

@@ -10,6 +10,7 @@ import dev.stationmaster.engine.link.RouteCluster;
 import dev.stationmaster.engine.link.RouteSettings;
 import dev.stationmaster.engine.meta.MetaDirectory;
 import dev.stationmaster.engine.monitor.NodeReport;
+import dev.stationmaster.engine.nodeapi.ActivityApi;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.router.NoStreams;
 import dev.stationmaster.engine.router.SwitchBoard;
@@ -42,6 +43,7 @@ final class Node implements AutoCloseable {
     private final ProtocolPart protocols;
     private final ClientPart clients;
     private @Nullable RouteCluster cluster;
+    private volatile boolean isClusterStopping;
 
     private Node(
             NodeConfig config,
@@ -125,7 +127,11 @@ final class Node implements AutoCloseable {
         boolean several = streams.nodes().size() > 1;
         clients.start(streams.sink(), streams.roster(), streams.report(), several ? config.clusterName() : "");
         streams.serveRoot(clients.systemRequests());
-        PlannedStop.register(started, streams.groups(), clients, parts.acks());
+        if (!config.isBare()) {
+            new ActivityApi(streams.groups().idle()::isIdle, clients::inUserMessages, parts.timer())
+                    .start(parts.board(), config.node());
+        }
+        PlannedStop.register(started, streams.groups(), clients, parts.acks(), () -> isClusterStopping);
         Optional<NodeTopology> topology = streams.topology();
         if (topology.isPresent()) {
             ClientAdmission admission = new ClientAdmission(config, topology.get(), streams, clients);
@@ -192,6 +198,11 @@ final class Node implements AutoCloseable {
     int routePort() {
         RouteCluster joined = cluster;
         return joined == null ? -1 : joined.port();
+    }
+
+    /// Call before [#close] when all nodes stop, so that none is left to take over leaderships or clients.
+    void onClusterStopping() {
+        isClusterStopping = true;
     }
 
     @Override

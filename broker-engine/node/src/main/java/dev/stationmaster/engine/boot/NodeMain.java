@@ -6,7 +6,9 @@ import dev.stationmaster.engine.replication.DamagedRaftLogException;
 import dev.stationmaster.metadata.DatabaseStartup;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.PasswordHash;
 import dev.stationmaster.metadata.ProcessLog;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,8 +19,16 @@ import java.util.function.Function;
 public final class NodeMain {
     public static void main(String[] arguments) {
         ProcessLog.tellMore();
+        Thread.ofPlatform().daemon().name("preloader").start(NodeMain::preload);
         Program program = Program.json(System.out);
         System.exit(program.run(() -> start(arguments), true));
+    }
+
+    /// Initializes, on a second core, what the start and the first login would otherwise wait for.
+    private static void preload() {
+        // Ratis registers each group there.
+        var _ = ManagementFactory.getPlatformMBeanServer();
+        PasswordHash.warmUp();
     }
 
     /// Runs the node as a service, which ignores stdin, and ends the process when it has stopped.

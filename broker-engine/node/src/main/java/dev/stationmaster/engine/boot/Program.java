@@ -76,8 +76,9 @@ final class Program {
     int run(Start start, boolean supervised) {
         CountDownLatch stop = new CountDownLatch(1);
         CountDownLatch stopped = new CountDownLatch(1);
+        SupervisorCommands commands = new SupervisorCommands();
         if (supervised) {
-            ParentWatch.start(System.in, SupervisorCommands::run, stop::countDown);
+            ParentWatch.start(System.in, commands::run, stop::countDown);
         }
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
@@ -96,6 +97,9 @@ final class Program {
             isReady = true;
             stop.await();
             log().info("Shutting down");
+            if (commands.isClusterStopping() && running.node() instanceof Node node) {
+                node.onClusterStopping();
+            }
             running.node().close();
             return 0;
         } catch (InterruptedException interrupted) {

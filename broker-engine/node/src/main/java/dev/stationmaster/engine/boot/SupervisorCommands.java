@@ -11,10 +11,19 @@ final class SupervisorCommands {
     /// The isolated node, whether that is this one, and the duration in milliseconds.
     private static final Pattern ISOLATE = Pattern.compile("isolate (\\d{1,2}) (local|peer) (\\d{1,9})");
 
-    private SupervisorCommands() {}
+    private volatile boolean isClusterStopping;
+
+    /// Whether the supervisor has announced that it stops all nodes.
+    boolean isClusterStopping() {
+        return isClusterStopping;
+    }
 
     /// Ignores unknown lines, which may be commands of a later release.
-    static void run(String line) {
+    void run(String line) {
+        if (line.equals("cluster-stop")) {
+            isClusterStopping = true;
+            return;
+        }
         Matcher isolate = ISOLATE.matcher(line);
         if (!isolate.matches()) {
             return;

@@ -58,6 +58,7 @@ public final class NodeGroups implements GroupHost {
     private final PeerDamage peerDamage;
     private final ClusterClock clock;
     private final GroupServices services;
+    private volatile boolean keepsLeaderships;
     private volatile List<NodeConfig.Member> nodes;
     private volatile GroupLayout layout;
 
@@ -261,10 +262,17 @@ public final class NodeGroups implements GroupHost {
                 .flatMap(Function.identity());
     }
 
+    /// For a stop of the whole cluster, in which no node could take over.
+    public void keepLeadershipsOnClose() {
+        keepsLeaderships = true;
+    }
+
     @Override
     public void close() {
         groups.values().forEach(group -> group.replica().stopRecovery());
-        handLeadershipsOver();
+        if (!keepsLeaderships) {
+            handLeadershipsOver();
+        }
         pump.stop();
         groups.values().forEach(group -> group.replica().abandonHeldEntries());
         TimedStep.run("closing the logs", CLOSE_LOGS_MAX, logs::close);

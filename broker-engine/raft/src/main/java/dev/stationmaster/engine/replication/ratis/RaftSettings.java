@@ -33,6 +33,8 @@ final class RaftSettings {
         RaftServerConfigKeys.setRemovedGroupsDir(properties, new File(raft, "removed"));
         // A laptop that slept must not lose its server.
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(36_500, TimeUnit.DAYS));
+        // Also the period of the server's JVM pause monitor, which is 500 ms at most.
+        RaftServerConfigKeys.setSleepDeviationThreshold(properties, millis(Duration.ofMillis(500)));
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, seconds(5));
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
@@ -48,6 +50,9 @@ final class RaftSettings {
         // A leader that lost its quorum sits out elections for this long, even if no other member can win them. The
         // server has already read the default of 10 s as the JVM pause after which its leaders step down.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, seconds(1));
+        // Election timers keep the default; the server has already read its own value.
+        RaftServerConfigKeys.setSleepDeviationThreshold(
+                properties, RaftServerConfigKeys.SLEEP_DEVIATION_THRESHOLD_DEFAULT);
         // Ratis counts a joining peer as silent for one election timeout before it sends the first request.
         RaftServerConfigKeys.setStagingTimeout(
                 properties, millis(timeouts.electionMax().plusSeconds(5)));

@@ -85,7 +85,9 @@ final class ReplicaMonitor {
         if (guard.abstention().isActive()) {
             polling.start(background, this::poll);
         }
-        if (guard.disk().hasPendingWrites() || log.members().isChanging() || problem().isPresent()) {
+        if (guard.disk().hasPendingWrites()
+                || log.members().isChanging()
+                || problem().isPresent()) {
             log.onActivity();
         }
         if (++ticks % TICKS_PER_SYNC == 0 || idle) {

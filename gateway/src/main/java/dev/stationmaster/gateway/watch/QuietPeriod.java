@@ -1,0 +1,84 @@
+package dev.stationmaster.gateway.watch;
+
+import dev.stationmaster.engine.contract.ActivityRequest;
+import dev.stationmaster.gateway.broker.BrokerException;
+import dev.stationmaster.gateway.broker.BrokerLink;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// The time after a sample of an idle cluster, during which every node holds an [ActivityRequest] and so vouches that
+/// the sample still applies. A node of an earlier release holds none, which ends the period at once. Confined to the
+/// watch
+/// thread.
+final class QuietPeriod implements AutoCloseable {
+    /// How often [#continues] is called, and how late a node may report a change.
+    static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /// The history fills in the seconds between samples that are this far apart.
+    private static final long STEP_NANOS = 3 * CHECK_NANOS;
+
+    private static final Duration TIMEOUT = ActivityRequest.HOLD.plusSeconds(3);
+
+    private final BrokerLink link;
+    private final Sample sample;
+    private final List<Thread> requests = new ArrayList<>();
+    private long checkedNanos;
+    private long coveredNanos;
+    private volatile boolean isOver;
+
+    QuietPeriod(BrokerLink link, Sample sample) {
+        this.link = link;
+        this.sample = sample;
+        this.coveredNanos = sample.atNanos();
+        this.checkedNanos = sample.atNanos();
+    }
+
+    /// @param onEnd runs on another thread when a request has ended
+    void begin(Runnable onEnd) {
+        for (ClusterReply.Node node : sample.cluster().orElseThrow().nodeList()) {
+            requests.add(Thread.ofVirtual().name("activity").start(() -> {
+                try {
+                    link.request(ActivityRequest.subject(node.id()), new byte[0], TIMEOUT);
+                } catch (BrokerException _) {
+                    // The next sample shows why.
+                } finally {
+                    isOver = true;
+                    onEnd.run();
+                }
+            }));
+        }
+    }
+
+    boolean continues(long nowNanos, long nowMillis) {
+        if (nowNanos - checkedNanos > STEP_NANOS || sample.isBeforeClockJump(nowNanos, nowMillis)) {
+            // This process was suspended, and would have missed a response.
+            return false;
+        }
+        if (nowNanos - sample.atNanos() >= TIMEOUT.toNanos()) {
+            // The nodes hang, and it is unknown since when.
+            checkedNanos = sample.atNanos();
+            return false;
+        }
+        checkedNanos = nowNanos;
+        return !isOver && link.isConnected();
+    }
+
+    /// Copies of the sample, oldest first, that cover the time in which nothing changed, since the previous call.
+    List<Sample> takeSamples() {
+        List<Sample> copies = new ArrayList<>();
+        for (long at = checkedNanos - CHECK_NANOS; at - coveredNanos >= CHECK_NANOS; at -= STEP_NANOS) {
+            copies.addFirst(sample.later(at - sample.atNanos()));
+        }
+        if (!copies.isEmpty()) {
+            coveredNanos = copies.getLast().atNanos();
+        }
+        return copies;
+    }
+
+    @Override
+    public void close() {
+        requests.forEach(Thread::interrupt);
+    }
+}
