@@ -31,5 +31,5 @@ call :checkout record-build
 exit /b %ERRORLEVEL%
 
 :checkout
-"%JAVA_HOME%\bin\java.exe" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp app-desktop\console\target\classes dev.stationmaster.desktop.boot.WindowsCheckout %1 1>&2
+"%JAVA_HOME%\bin\java.exe" -XX:TieredStopAtLevel=1 -cp app-desktop\console\target\classes dev.stationmaster.desktop.boot.WindowsCheckout %1 1>&2
 exit /b %ERRORLEVEL%

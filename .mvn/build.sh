@@ -2,7 +2,7 @@
 # Builds a checkout. Sourced by toolchain.sh; all output goes to stderr.
 #
 #   target/run.args        the product's class path as a java argument file; its time is that of the build
-#   target/run/            the product's JARs and AOT caches
+#   target/run/            the product's JARs and startup caches
 #   target/tests.built     its time is that of the last compilation of all tests
 #   target/test.classpath  the classes, test classes and libraries of all modules
 
@@ -31,9 +31,9 @@ build_tests_if_stale() {
   with_build_lock build_all_if_stale "${1:-}"
 }
 
-# Creates the AOT caches of the current build with a training run, unless they exist.
+# Creates the startup caches of the current build, unless they exist.
 ensure_aot_cache() {
-  [ -s "$home/target/run/java.args" ] || with_build_lock train
+  train "$JAVA_HOME" "@$home/target/run.args"
 }
 
 # Whether one of the paths after the first, or anything below them, is newer than the file $1. A directory is newer when
@@ -82,8 +82,7 @@ build_product_if_stale() {
   echo "Building Stationmaster; the first build downloads its libraries" >&2
   # Maven resolves the test JARs of other modules only from the phase test-compile on.
   run_maven --projects :app-desktop --also-make -Dmaven.test.skip test-compile dependency:build-classpath@runtime &&
-    package_product || return 1
-  echo "Built. Optional: ./stationmaster --train creates an AOT cache, with which it starts faster" >&2
+    package_product
 }
 
 build_all_if_stale() {
@@ -138,7 +137,6 @@ package_product() (
   run=$home/target/run
   mkdir -p "$run" && cd "$home" || exit
   rm -f "$run/"*.aot
-  : >"$run/java.args"
   tr : '\n' <app-desktop/console/target/classpath | grep '\.jar$' >target/libraries.txt || exit
   { printf '%s.jar\n' gateway broker-engine metadata && cat target/libraries.txt; } | class_path_manifest >target/manifest.txt
   write_jar app-desktop --manifest target/manifest.txt && write_jar gateway && write_jar broker-engine && write_jar metadata || exit
@@ -173,14 +171,4 @@ class_path_manifest() {
       }
     }
     END { for (i = 1; i <= length(text); i += 70) print (i > 1 ? " " : "") substr(text, i, 70) }'
-}
-
-train() {
-  echo "Creating the AOT cache: a temporary cluster runs for about a minute" >&2
-  if rehearse "$JAVA_HOME" "$home/target/run" "$(sed -n '2s/"//gp' "$home/target/run.args")" ALL-UNNAMED; then
-    printf '"-XX:AOTCache=%s"\n' "$home/target/run/stationmaster.aot" >"$home/target/run/java.args"
-  else
-    echo "The training run failed; its logs are in target/rehearsal" >&2
-    return 1
-  fi
 }

@@ -70,7 +70,7 @@ build_runtime() {
 build_image() {
   fresh "$images"
   lay_out
-  cp -R "$work/app/." LICENSE NOTICE jpackage/launch.sh app-desktop/console/src/main/resources/monitoring "$app"
+  cp -R "$work/app/." LICENSE NOTICE jpackage/launch.sh "$jvm_conf" app-desktop/console/src/main/resources/monitoring "$app"
   copy_examples
   jar_names >"$app/jars.txt"
   java_options >"$app/options.txt"
@@ -93,20 +93,10 @@ list_third_parties() {
 }
 
 build_rehearsal() {
-  rm -f "$app"/*.aot
-  rehearse "$runtime" "$app" "$(class_path)" "$native_access" rehearse_shared ||
-    fail "the AOT training run failed; see the logs in target/rehearsal"
-  chmod 644 "$app"/*.aot
-}
-
-# One archive serves all programs of a package; docs/development/packaging.md has the reason. The console's holds the bare
-# broker and the command line too.
-rehearse_shared() {
-  if [ "$variant" = -headless ]; then
-    rehearse_node "$@" && mv "$stage/node.aot" "$stage/stationmaster.aot"
-  else
-    rehearse_console "$@" -XX:-AOTRecordTraining
-  fi
+  train "$runtime" -cp "$(class_path)" || fail "the training run failed; see $app/training/training.log"
+  [ "$variant" = -headless ] || [ -s "$app/stationmaster.aot" ] || fail "the console did not run; see $app/training/training.log"
+  rm -r "$app/training"
+  chmod 644 "$app"/*.aot "$app/postgres-template.zip"
 }
 
 jar_names() {
@@ -137,18 +127,18 @@ native_launchers() {
       jar_names | sed 's,^,app.classpath=$APPDIR/,'
       printf '\n[JavaOptions]\n'
       java_options | sed 's/^/java-options=/'
-      launcher_memory "${launcher##*/}" | sed 's/^/java-options=/'
-      echo 'java-options=-XX:AOTCache=$APPDIR/stationmaster.aot'
+      launcher_options "${launcher##*/}" | sed 's/^/java-options=/'
     } >"$launcher"
   done
 }
 
 # Unlike launch.sh, a native launcher cannot choose by the command. That of the command line gets the limits of a node,
 # and the small initial heap of a command.
-launcher_memory() {
+# shellcheck disable=SC2016 # $APPDIR is for the launcher
+launcher_options() {
   case $1 in
-    stationmaster.cfg) printf '%s\n' -Xms12m -Xmx512m -XX:MaxDirectMemorySize=256m -XX:+ExitOnOutOfMemoryError ;;
-    *) printf '%s\n' -Xms128m -Xmx512m ;;
+    stationmaster.cfg) printf '%s\n' -Xms12m -Xmx512m -XX:MaxDirectMemorySize=256m -XX:+ExitOnOutOfMemoryError '-XX:AOTCache=$APPDIR/cli.aot' ;;
+    *) printf '%s\n' -Xms128m -Xmx512m '-XX:AOTCache=$APPDIR/stationmaster.aot' ;;
   esac
 }
 
@@ -161,4 +151,6 @@ copy_as_next_version() {
   printf 'version=%s\ncommit=\nbuilt=\n' "$version" >"$work/next/$release"
   "$JAVA_HOME/bin/jar" --update --file "$app/metadata.jar" -C "$work/next" $release
   chmod 644 "$app/metadata.jar"
+  # They are stale now, and would only make the package slower to build.
+  rm "$app"/*.aot
 }

@@ -1,9 +1,50 @@
-# shellcheck shell=sh disable=SC2034
-# Sourced by the launchers of a checkout and of a package: sets `memory` by the command's first word, `terminal`, and the environment.
+# shellcheck shell=sh disable=SC2034,SC2154
+# Sourced after jvm.conf by the launchers of a checkout and of a package. Sets `jit`, `memory`, `terminal` and the environment
+# for the command in the arguments.
+case "$* " in
+  ' ' | --data* | --api* | --autostart*) program=stationmaster jit=$jit_bulk ;;
+  'broker '* | 'node run '*) program=node jit=$jit_server ;;
+  'gateway run '*) program=gateway jit=$jit_server ;;
+  'bench '* | 'backup '* | 'restore '*) program=cli jit=$jit_bulk ;;
+  'up '*'--detach '* | 'up '*'--temporary '*) program=cli jit=$jit_short ;;
+  'up '*) program=supervisor jit=$jit_short ;;
+  *) program=cli jit=$jit_short ;;
+esac
+
+# Sets `cache` to the program's AOT cache in the directory $1, if it has the time of the newest JAR; see StartupCache.
+find_aot_cache() {
+  cache=
+  [ -s "$1/$program.aot" ] || return 0
+  for jar in "$1"/*.jar; do
+    if [ "$jar" -nt "$1/$program.aot" ]; then
+      cache=
+      return
+    fi
+    [ "$jar" -ot "$1/$program.aot" ] || cache=$1/$program.aot
+  done
+}
+
+# As JvmSettings.filterUserOptions. The command of `run` gets the caller's values back.
+case $program in
+  node | gateway) ignored=$conflicting_options ;;
+  *) ignored="$conflicting_options|$single_process_options" ;;
+esac
+for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
+  eval "options=\${$variable:-}"
+  [ -n "$options" ] || continue
+  [ "${1:-}" != run ] || export "STATIONMASTER_CALLER_$variable=$options"
+  options=$(printf ' %s ' "$options" | LC_ALL=C tr '\t\r\n' '   ' | LC_ALL=C sed -E "s/ (($ignored) )+/ /g; s/^ +//; s/ +\$//")
+  case $options in
+    '') unset $variable ;;
+    *-XX:*) export "$variable=-XX:+IgnoreUnrecognizedVMOptions $options" ;;
+    *) export "$variable=$options" ;;
+  esac
+done
+
 case ${1:-} in
   broker | node) memory="-Xmx512m -XX:MaxDirectMemorySize=256m -XX:+ExitOnOutOfMemoryError" ;;
   # The supervisor stays as long as its cluster; a command ends at once.
-  up) memory="-Xms12m -Xmx96m" ;;
+  up) memory="-Xms32m -Xmx96m" ;;
   # Its own work must not be what it measures.
   bench) memory="-Xmx1g" ;;
   # Left to itself the heap begins with a share of the machine's memory, and all of its young part becomes resident.
@@ -34,7 +75,12 @@ if [ "${1:-} ${2:-}" = 'node run' ]; then
 fi
 # Without a supervisor, this JVM is the node or the gateway.
 case "${1:-} ${2:-}" in
-  'node run' | 'gateway run') memory="$memory -XX:+ExitOnOutOfMemoryError ${STATIONMASTER_JAVA_OPTIONS:-}" ;;
+  'broker '* | 'node run' | 'gateway run')
+    case "${STATIONMASTER_JAVA_OPTIONS:-} " in
+      *+UseG1GC* | *+UseParallelGC* | *+UseZGC* | *+UseShenandoahGC*) memory="$memory -XX:-UseSerialGC" ;;
+    esac
+    memory="$memory -XX:+ExitOnOutOfMemoryError ${STATIONMASTER_JAVA_OPTIONS:-}"
+    ;;
 esac
 # A temporary cluster ends with the parent, which may die before the JVM can look, and leaves no file when killed.
 case " $* " in

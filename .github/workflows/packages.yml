@@ -143,7 +143,7 @@ jobs:
             target/verify/
             target/installers-try/**/logs/
             target/installers-try/*/*.log
-            target/rehearsal/*.log
+            target/image/**/training/training.log
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:

@@ -25,7 +25,10 @@ final class CheckoutCaches {
         String[] files = program.resolveSibling("target/run").toFile().list();
         return files == null
                 ? List.of()
-                : Stream.of(files).filter(file -> file.endsWith(".aot")).sorted().toList();
+                : Stream.of(files)
+                        .filter(file -> file.endsWith(".aot"))
+                        .sorted()
+                        .toList();
     }
 
     /// Runs the first cluster of a checkout without caches until it has them and is idle. The clusters of a workload

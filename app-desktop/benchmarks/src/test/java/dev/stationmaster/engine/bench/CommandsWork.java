@@ -41,7 +41,8 @@ final class CommandsWork implements Work {
             String data = lab.sharedUp(kind, 1).up().orElseThrow().data().toString();
             figures.put(figureOf("--version"), TimedCommand.run(program, "--version"));
             figures.put(figureOf("status"), TimedCommand.run(program, "status", "--data", data));
-            figures.put(figureOf("produce"), TimedCommand.run(program, "produce", "greetings", "hello", "--data", data));
+            figures.put(
+                    figureOf("produce"), TimedCommand.run(program, "produce", "greetings", "hello", "--data", data));
         }
         return figures;
     }

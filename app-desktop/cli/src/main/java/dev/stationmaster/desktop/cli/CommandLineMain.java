@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = CommandLineMain.NAME,
         mixinStandardHelpOptions = true,
-        versionProvider = Version.Provider.class,
+        versionProvider = Version.class,
         description =
                 "A message broker with durable, replicated stations. Run without arguments to open the console, or with only --data DIR or --api URL to open it on that cluster.",
         subcommands = {
@@ -102,9 +102,6 @@ public final class CommandLineMain extends CommandGroup {
         }
         if (Arrays.stream(words).anyMatch(CommandLineMain::isDamaged)) {
             return fail(unknownLetters(), json, out, err);
-        }
-        if (words.length > 0 && !words[0].startsWith("-")) {
-            Preloader.start(words[0]);
         }
         CommandLine line = commandLineFor(words);
         line.setOut(new PrintWriter(out, true, out.charset()));

@@ -12,11 +12,14 @@ import tools.jackson.core.JacksonException;
 
 /// Initializes Jackson and the texts in the background while picocli parses the arguments, which takes about as long.
 /// An AOT cache holds neither's work. No command depends on the result.
-final class Preloader {
+public final class Preloader {
     private Preloader() {}
 
-    static void start(String command) {
-        Thread.ofPlatform().daemon().name("preloader").start(() -> preload(command));
+    /// Call this before any use of [CommandLineMain], whose initialization it overlaps.
+    public static void maybeStart(String[] arguments) {
+        if (arguments.length > 0 && !arguments[0].startsWith("-")) {
+            Thread.ofPlatform().daemon().name("preloader").start(() -> preload(arguments[0]));
+        }
     }
 
     private static void preload(String command) {

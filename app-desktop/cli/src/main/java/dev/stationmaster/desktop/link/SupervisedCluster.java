@@ -81,7 +81,9 @@ public final class SupervisedCluster implements LocalCluster {
 
     @Override
     public Optional<Running> running(Path data) {
-        return access(data).map(found -> new Running(new DataDirectory(data).root(), found.brokers().size(), found.root()));
+        return access(data)
+                .map(found -> new Running(
+                        new DataDirectory(data).root(), found.brokers().size(), found.root()));
     }
 
     /// How the owner of the data directory reaches its cluster.
@@ -97,7 +99,9 @@ public final class SupervisedCluster implements LocalCluster {
                 .filter(SupervisorStatus::running)
                 .map(status -> new Access(
                         rootCredentials(directory, status.api()),
-                        status.nodes().stream().map(SupervisorStatus.Node::client).toList())));
+                        status.nodes().stream()
+                                .map(SupervisorStatus.Node::client)
+                                .toList())));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.boot;
 
 import dev.stationmaster.desktop.cli.CommandLineMain;
 import dev.stationmaster.desktop.cli.ConsoleOptions;
+import dev.stationmaster.desktop.cli.Preloader;
 import dev.stationmaster.desktop.cli.Version;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.remote.ConsoleRequest;
@@ -22,7 +23,7 @@ public final class Launcher {
         String[] words = OperatingSystem.current() == OperatingSystem.WINDOWS
                 ? WindowsArguments.ofThisProcess(arguments)
                 : arguments;
-        if (Version.isRequested(words)) {
+        if (words.length == 1 && words[0].startsWith("-") && Version.isRequested(words)) {
             System.out.println(Version.line());
             return;
         }
@@ -37,6 +38,7 @@ public final class Launcher {
             // Else Java starts processes by a helper among its files, and that of an upgraded runtime refuses it.
             System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
         }
+        Preloader.maybeStart(words);
         if (CommandLineMain.wantsJson(words)) {
             // What programs read is UTF-8; what people read is in the encoding of their terminal.
             System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8));

@@ -17,13 +17,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 
-/// The load of the node whose JVM writes down what it needs; see `rehearse_node` in `.mvn/toolchain.sh`. The node has
-/// just come back and follows; then it is made to lead. What it never did here is compiled late and slow in every
-/// start.
+/// The load on the node that records `node.aot`. A few messages are enough, because the cache holds only classes.
 public final class NodeRehearsal {
     private static final String STREAM = "rehearsal";
-    private static final int SINGLE_MESSAGES = 600;
-    private static final int SCHEDULES = 100;
+    private static final int SINGLE_MESSAGES = 5;
+    private static final int SCHEDULES = 2;
     private static final Duration WAIT = Duration.ofSeconds(30);
 
     private NodeRehearsal() {}
@@ -56,10 +54,8 @@ public final class NodeRehearsal {
         } finally {
             connection.close();
         }
-        bench(node, "both --replicas 3 --messages 200 --window 1");
-        bench(node, "both --replicas 3 --messages 10000");
-        bench(node, "both --messages 10000");
-        bench(node, "streams --streams 20");
+        bench(node, "both --replicas 3 --messages 100");
+        bench(node, "both --messages 100");
         System.exit(0);
     }
 

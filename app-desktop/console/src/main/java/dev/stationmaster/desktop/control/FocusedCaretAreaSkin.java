@@ -11,6 +11,7 @@ public final class FocusedCaretAreaSkin extends TextAreaSkin {
 
     @Override
     public void setCaretAnimating(boolean isRequested) {
-        super.setCaretAnimating(isRequested && getSkinnable() != null && getSkinnable().isFocused());
+        super.setCaretAnimating(
+                isRequested && getSkinnable() != null && getSkinnable().isFocused());
     }
 }

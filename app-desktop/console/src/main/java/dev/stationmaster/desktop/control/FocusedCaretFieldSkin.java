@@ -16,7 +16,8 @@ public final class FocusedCaretFieldSkin extends TextFieldSkin {
 
     @Override
     public void setCaretAnimating(boolean isRequested) {
-        isCaretAnimating = isRequested && getSkinnable() != null && getSkinnable().isFocused();
+        isCaretAnimating =
+                isRequested && getSkinnable() != null && getSkinnable().isFocused();
         super.setCaretAnimating(isCaretAnimating);
     }
 

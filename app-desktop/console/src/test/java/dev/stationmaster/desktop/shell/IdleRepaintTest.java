@@ -52,7 +52,8 @@ class IdleRepaintTest {
     void aRefreshWithTheSameNodeDownChangesNothing() throws Exception {
         link.wounded = true;
 
-        assertThat(changesOf(List.of(new Place.Cluster(), new Place.Stations(), new Place.Station("orders")))).isEmpty();
+        assertThat(changesOf(List.of(new Place.Cluster(), new Place.Stations(), new Place.Station("orders"))))
+                .isEmpty();
     }
 
     @Test
@@ -65,7 +66,8 @@ class IdleRepaintTest {
 
         Button open = console.find("#palette-open");
         console.act(open::fire);
-        assertThat(Camera.onFx(() -> skin.isCaretAnimating() == field.isFocused())).isTrue();
+        assertThat(Camera.onFx(() -> skin.isCaretAnimating() == field.isFocused()))
+                .isTrue();
 
         console.act(open::requestFocus);
         assertThat(Camera.onFx(skin::isCaretAnimating)).isFalse();
@@ -79,7 +81,8 @@ class IdleRepaintTest {
             SceneChanges changes = Camera.onFx(() -> new SceneChanges(console.shell()));
             refreshAllModels();
             Camera.onFx(changes::stop)
-                    .forEach((change, count) -> found.add(place.getClass().getSimpleName() + ": " + count + " x " + change));
+                    .forEach((change, count) ->
+                            found.add(place.getClass().getSimpleName() + ": " + count + " x " + change));
         }
         return found;
     }

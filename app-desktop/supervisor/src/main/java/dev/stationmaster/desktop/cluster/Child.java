@@ -35,7 +35,7 @@ final class Child {
 
     static Child start(String name, List<String> command, Map<String, String> environment, BoundedLog log)
             throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command);
+        ProcessBuilder builder = JavaCommand.builder(command);
         builder.environment().putAll(environment);
         Process process = builder.start();
         Child child = new Child(process, name, log);

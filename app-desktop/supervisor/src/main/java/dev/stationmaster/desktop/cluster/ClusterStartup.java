@@ -1,8 +1,10 @@
 package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.metadata.DatabaseStartup;
+import dev.stationmaster.metadata.PasswordHash;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/// The startup sequence: database and nodes in parallel, then the gateway, then a login at each node.
+/// The startup sequence: database, nodes and gateway in parallel, then a login at each node.
 final class ClusterStartup {
     private static final Duration LOGIN_PATIENCE = Duration.ofMinutes(1);
 
@@ -34,23 +36,44 @@ final class ClusterStartup {
     List<String> run(ManagedCluster made, Consumer<String> notice) {
         DatabaseStartup databaseStartup = new DatabaseStartup(options.data().run());
         databaseStartup.begin();
-        CompletableFuture<Boolean> database = loop.call(
-                        () -> made.database().start(made.plan().secrets().rootPassword()))
-                .thenCompose(started -> started)
-                .whenComplete((_, _) -> databaseStartup.end());
         Map<Integer, CompletableFuture<JsonNode>> starts = new LinkedHashMap<>();
         for (int number = 1; number <= made.plan().identity().stableNodes(); number++) {
             starts.put(
                     number,
                     processControl.launch(Objects.requireNonNull(made.nodes().get(number))));
         }
+        CompletableFuture<Optional<String>> database = loop.call(
+                        () -> made.database().start(made.plan().secrets().rootPassword()))
+                .thenCompose(started -> started)
+                .thenApply(hash -> RootPassword.storeWaiting(made.plan()).or(() -> hash))
+                .whenComplete((_, _) -> databaseStartup.end());
+        CompletableFuture<JsonNode> gateway = processControl.launch(made.gateway());
         made.scaler().maybeResume();
         NodeStarts nodes = new NodeStarts(starts);
+        // On few cores the gateway would delay the first message, so it gets spare CPU time until the nodes serve.
+        Optional<ProcessHandle> lowered = loop.call(made.gateway()::child)
+                .exceptionally(_ -> Optional.empty())
+                .join()
+                .map(Child::handle)
+                .filter(SessionPriority::tryLower);
+        try {
+            awaitQuorum(nodes, starts.values(), database);
+            awaitLogin(made.plan(), knowsRootPassword(made.plan(), database.join()), nodes);
+        } finally {
+            lowered.ifPresent(SessionPriority::restore);
+        }
+        processControl.await(gateway, List.of());
+        gateway.join().path("warnings").forEach(warning -> notice.accept(warning.asString()));
+        return nodes.problems();
+    }
+
+    private void awaitQuorum(
+            NodeStarts nodes, Collection<CompletableFuture<JsonNode>> starts, CompletableFuture<?> database) {
         // Without the database or a quorum the start has failed; waiting for the rest would only delay it.
         CompletableFuture<Void> failure = new CompletableFuture<>();
         nodes.settled().whenComplete((none, cause) -> fail(failure, cause));
         database.whenComplete((none, cause) -> fail(failure, cause));
-        List<CompletableFuture<?>> parts = new ArrayList<>(starts.values());
+        List<CompletableFuture<?>> parts = new ArrayList<>(starts);
         parts.add(database);
         try {
             processControl.await(
@@ -61,13 +84,6 @@ final class ClusterStartup {
             }
             nodes.giveUp("is still starting after " + ProcessControl.START_PATIENCE.toSeconds() + " s");
         }
-        boolean known = knowsRootPassword(
-                made.plan(), RootPassword.storeWaiting(made.plan()).orElse(database.join()));
-        CompletableFuture<JsonNode> gateway = processControl.launch(made.gateway());
-        processControl.await(gateway, List.of());
-        gateway.join().path("warnings").forEach(warning -> notice.accept(warning.asString()));
-        awaitLogin(made.plan(), known, nodes);
-        return nodes.problems();
     }
 
     private static void fail(CompletableFuture<Void> failure, @Nullable Throwable cause) {
@@ -78,7 +94,10 @@ final class ClusterStartup {
 
     /// Root may have changed the password elsewhere; then nobody here knows it. One that was given must be
     /// right.
-    private boolean knowsRootPassword(ClusterPlan plan, boolean matches) {
+    private boolean knowsRootPassword(ClusterPlan plan, Optional<String> storedHash) {
+        boolean matches = storedHash
+                .map(hash -> PasswordHash.matches(plan.secrets().rootPassword(), hash))
+                .orElse(true);
         if (!matches && options.password().isPresent()) {
             throw ClusterException.failed(
                     "SM-PASSWORD",

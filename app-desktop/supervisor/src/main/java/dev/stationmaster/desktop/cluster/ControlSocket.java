@@ -74,7 +74,8 @@ final class ControlSocket implements AutoCloseable {
             try {
                 SocketChannel client = server.accept();
                 if (connections.tryAcquire()) {
-                    Thread.ofVirtual().name("control-client").start(() -> serve(client));
+                    // I/O on a virtual thread starts poller threads, for which the JVM waits 300 ms at its exit.
+                    Thread.ofPlatform().daemon().name("control-client").start(() -> serve(client));
                 } else {
                     client.close();
                 }

@@ -54,10 +54,8 @@ final class Database {
         this.processes = processes;
     }
 
-    static Database bundled(
-            DataDirectory data, EmbeddedDatabase.Config config, SupervisorLoop loop, Processes processes) {
-        EmbeddedDatabase embedded = EmbeddedDatabase.of(config);
-        RestartPolicy policy = RestartPolicy.ofService(() -> DiskReserve.isTouched(config.dataDirectory()));
+    static Database bundled(DataDirectory data, EmbeddedDatabase embedded, SupervisorLoop loop, Processes processes) {
+        RestartPolicy policy = RestartPolicy.ofService(() -> DiskReserve.isTouched(data.postgres()));
         return new Database(embedded.connection(), embedded, data::hasDatabase, policy, loop, processes);
     }
 
@@ -82,11 +80,11 @@ final class Database {
     /// On the loop. Completes when the database has the schema of this version and root, exceptionally with a
     /// [ClusterException].
     ///
-    /// @return whether `rootPassword` is root's
-    CompletableFuture<Boolean> start(String rootPassword) {
+    /// @return the hash of root's password; empty if root was just created with `rootPassword`
+    CompletableFuture<Optional<String>> start(String rootPassword) {
         wanted = true;
         state = Supervised.State.STARTING;
-        CompletableFuture<Boolean> started = new CompletableFuture<>();
+        CompletableFuture<Optional<String>> started = new CompletableFuture<>();
         startThread = Thread.ofPlatform().name("database-start").start(() -> {
             try {
                 startServer();
@@ -203,16 +201,15 @@ final class Database {
         });
     }
 
-    /// Schema and root. A start that finds both does no more than two small queries.
-    private boolean prepare(String rootPassword) {
+    /// Schema and root. A start that finds both does no more than three small queries.
+    private Optional<String> prepare(String rootPassword) {
         try (MetadataStores stores = MetadataStores.connect(connection)) {
             migrate(stores, connection);
-            Optional<User> root = stores.users().byName("root");
-            if (root.isEmpty()) {
+            Optional<String> hash = stores.users().rootPasswordHash();
+            if (hash.isEmpty()) {
                 stores.users().create(User.create("root", User.UserType.ROOT, PasswordHash.of(rootPassword)));
             }
-            return root.map(user -> PasswordHash.matches(rootPassword, user.passwordHash()))
-                    .orElse(true);
+            return hash;
         }
     }
 

@@ -42,7 +42,7 @@ public final class DetachedSupervisor {
                 JavaCommand.supervisor(Installation.ofThisProcess().classPath(), LAUNCHER);
         command.addAll(words(options, STOP_ON_INPUT));
         try {
-            ProcessBuilder builder = new ProcessBuilder(command)
+            ProcessBuilder builder = JavaCommand.builder(command)
                     .redirectError(ProcessBuilder.Redirect.appendTo(
                             options.data().log("supervisor-errors").toFile()));
             builder.environment().putAll(environment(options));
@@ -60,10 +60,9 @@ public final class DetachedSupervisor {
     private static StartedCluster awaitReady(Process process, ClusterOptions options)
             throws IOException, InterruptedException {
 
-        String[] line = new String[1];
-        Thread reader = Thread.ofPlatform().daemon().name("supervisor-line").start(() -> line[0] = firstLine(process));
+        String line;
         try {
-            reader.join();
+            line = awaitFirstLine(process);
             process.getOutputStream().close();
         } catch (InterruptedException interrupted) {
             callOff(process);
@@ -72,7 +71,7 @@ public final class DetachedSupervisor {
             }
             throw interrupted;
         }
-        return started(line[0], process, () -> endedSilently(options));
+        return started(line, process, () -> endedSilently(options));
     }
 
     private static void callOff(Process process) {
@@ -83,7 +82,18 @@ public final class DetachedSupervisor {
         }
     }
 
-    static String firstLine(Process process) {
+    /// Reads on another thread, because a read from a pipe cannot be interrupted.
+    static String awaitFirstLine(Process process) throws InterruptedException {
+        String[] line = {""};
+        Thread.ofPlatform()
+                .daemon()
+                .name("supervisor-line")
+                .start(() -> line[0] = firstLine(process))
+                .join();
+        return line[0];
+    }
+
+    private static String firstLine(Process process) {
         try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
             String line = out.readLine();
             return line == null ? "" : line;

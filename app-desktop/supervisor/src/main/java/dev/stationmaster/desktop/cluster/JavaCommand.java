@@ -7,13 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/// Command lines of our own programs: the same Java as this process, flags by role.
-///
-/// They get a collector, memory limits and the AOT cache; the JIT compiler keeps its defaults.
+/// Command lines of our own programs: the same Java as this process, with options by role.
 final class JavaCommand {
     /// Further JVM options for nodes and gateway, separated by spaces. They come last, so they override ours.
     static final String OPTIONS_VARIABLE = "STATIONMASTER_JAVA_OPTIONS";
@@ -21,48 +17,136 @@ final class JavaCommand {
     /// A killed JVM cannot delete its file of performance counters.
     static final String NO_PERF_DATA = "-XX:-UsePerfData";
 
+    /// Set in [TrainingMain] and in the supervisor of its cluster.
+    static final String TRAINING_PROPERTY = "stationmaster.training";
+
+    /// Caches hold classes only. Profiles would make each start compile all that the training ran, and machine code
+    /// would be for this processor, but a package runs on others.
+    private static final List<String> CLASSES_ONLY =
+            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining", "-XX:-AOTAdapterCaching");
+
     private JavaCommand() {}
 
-    /// The processes of a temporary cluster are killed, so they must have no files outside its directory.
-    static void maybeConfine(List<String> command, DataDirectory data) {
-        if (TemporaryDirectory.isTemporary(data)) {
-            command.addAll(command.indexOf("-cp"), List.of(NO_PERF_DATA, "-Djava.io.tmpdir=" + data.run()));
+    /// Whether the JVMs that this process starts record their classes, instead of using a cache.
+    static boolean isTraining() {
+        return Boolean.getBoolean(TRAINING_PROPERTY);
+    }
+
+    /// A builder whose environment has no option that would stop the JVM. Training gets none of the user's settings.
+    static ProcessBuilder builder(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        JvmSettings.filterUserOptions(builder.environment());
+        if (isTraining()) {
+            builder.environment()
+                    .keySet()
+                    .removeIf(name -> name.startsWith("STATIONMASTER_")
+                            || name.startsWith("XDG_")
+                            || JvmSettings.USER_VARIABLES.contains(name));
+            // A JVM that records, at the lowest priority, is slow.
+            builder.environment().put("STATIONMASTER_LOGIN_TIMEOUT_MS", "30000");
         }
+        return builder;
+    }
+
+    /// The options of a node or gateway that depend on the kind of cluster. The processes of a temporary one are
+    /// killed, so they must have no files outside its directory.
+    static List<String> clusterOptions(DataDirectory data) {
+        if (!TemporaryDirectory.isTemporary(data)) {
+            return JvmSettings.serverCompiler();
+        }
+        return concat(JvmSettings.shortLivedCompiler(), NO_PERF_DATA, "-Djava.io.tmpdir=" + data.run());
     }
 
     /// @param nodes how many share this machine
     static List<String> node(
-            List<Path> classPath, String mainClass, long heapMebibytes, int nodes, List<String> properties) {
-        List<String> options = new ArrayList<>(properties);
-        options.add("-D" + CoreShare.NODES_PROPERTY + "=" + nodes);
-        options.addAll(NodeCollector.options(CoreShare.ofEach(nodes), System.getenv()));
-        options.addAll(List.of("-Xms96m", "-Xmx" + heapMebibytes + "m", "-XX:MaxDirectMemorySize=256m"));
-        return java(classPath, mainClass, "node.aot", withUserOptions(options.toArray(String[]::new)));
+            List<Path> classPath, String mainClass, long heapMebibytes, int nodes, List<String> clusterOptions) {
+        List<String> options = concat(
+                clusterOptions,
+                "-D" + CoreShare.NODES_PROPERTY + "=" + nodes,
+                "-Xms96m",
+                "-Xmx" + heapMebibytes + "m",
+                "-XX:MaxDirectMemorySize=256m");
+        if (!isTraining()) {
+            options.addAll(NodeCollector.options(CoreShare.ofEach(nodes), System.getenv()));
+        }
+        if (!isTraining() || mainClass.equals(Training.NODE_MAIN)) {
+            options.addAll(cacheOptions(classPath, StartupCache.NODE));
+        }
+        options.addAll(userOptions());
+        return concat(java(classPath, options), mainClass);
     }
 
-    static List<String> gateway(List<Path> classPath, String mainClass) {
-        return java(
-                classPath,
-                mainClass,
-                "gateway.aot",
-                withUserOptions("-Xms32m", "-Xmx128m", "-XX:MaxDirectMemorySize=64m"));
+    static List<String> gateway(List<Path> classPath, String mainClass, List<String> clusterOptions) {
+        List<String> options = concat(clusterOptions, "-Xms32m", "-Xmx128m", "-XX:MaxDirectMemorySize=64m");
+        options.addAll(cacheOptions(classPath, StartupCache.GATEWAY));
+        options.addAll(userOptions());
+        return concat(java(classPath, options), mainClass);
     }
 
-    private static String[] withUserOptions(String... options) {
-        String added = System.getenv().getOrDefault(OPTIONS_VARIABLE, "");
-        return Stream.concat(Stream.of(options), Stream.of(added.split("\\s+")))
-                .filter(option -> !option.isEmpty())
-                .toArray(String[]::new);
+    static List<String> supervisor(List<Path> classPath, String mainClass, String... further) {
+        List<String> options = concat(JvmSettings.shortLivedCompiler(), "-Xms32m", "-Xmx64m");
+        options.addAll(cacheOptions(classPath, StartupCache.SUPERVISOR));
+        return concat(java(classPath, concat(options, further)), mainClass);
     }
 
-    static List<String> supervisor(List<Path> classPath, String mainClass, String... options) {
-        List<String> command = java(classPath, mainClass, "supervisor.aot", "-Xms12m", "-Xmx64m");
-        command.addAll(command.indexOf("-cp"), List.of(options));
-        return command;
+    /// A short-lived program without a cache.
+    static List<String> tool(List<Path> classPath, String mainClass) {
+        return concat(java(classPath, toolOptions()), mainClass);
     }
 
-    private static List<String> java(List<Path> classPath, String mainClass, String archive, String... memory) {
-        List<String> command = new ArrayList<>(OperatingSystem.current().ownSession());
+    /// A program of the training whose classes become `cache`.
+    static List<String> recorded(List<Path> classPath, String mainClass, StartupCache cache, String... further) {
+        List<String> options = concat(toolOptions(), further);
+        options.addAll(cacheOptions(classPath, cache));
+        return concat(java(classPath, options), mainClass);
+    }
+
+    /// A JVM that validates a recording and turns it into an AOT cache.
+    static List<String> assembler(List<Path> classPath, Path recording, Path cache) {
+        List<String> options = toolOptions();
+        options.addAll(concat(
+                CLASSES_ONLY,
+                "-XX:+VerifySharedSpaces",
+                "-XX:AOTMode=create",
+                "-XX:AOTConfiguration=" + recording,
+                "-XX:AOTCache=" + cache));
+        return java(classPath, options);
+    }
+
+    private static List<String> toolOptions() {
+        return concat(
+                JvmSettings.shortLivedCompiler(), NO_PERF_DATA, "-Xms32m", "-Xmx512m", "-Dstationmaster.log=warn");
+    }
+
+    private static List<String> cacheOptions(List<Path> classPath, StartupCache cache) {
+        if (isTraining()) {
+            Path recording = new TrainingDirectory(classPath).recordingInProgress(cache);
+            return concat(
+                    CLASSES_ONLY,
+                    "-D" + TRAINING_PROPERTY + "=true",
+                    "-XX:AOTMode=record",
+                    "-XX:AOTConfiguration=" + recording);
+        }
+        return cache.find(classPath)
+                .map(file -> List.of("-XX:AOTCache=" + file))
+                .orElse(List.of());
+    }
+
+    private static List<String> userOptions() {
+        String options = System.getenv().getOrDefault(OPTIONS_VARIABLE, "");
+        return JvmSettings.split(NodeCollector.replacesSerial(options) ? "-XX:-UseSerialGC " + options : options);
+    }
+
+    private static List<String> concat(List<String> first, String... rest) {
+        List<String> all = new ArrayList<>(first);
+        all.addAll(List.of(rest));
+        return all;
+    }
+
+    private static List<String> java(List<Path> classPath, List<String> options) {
+        // The processes of a training stay in its session, and so keep its priority.
+        List<String> command = new ArrayList<>(
+                isTraining() ? List.of() : OperatingSystem.current().ownSession());
         command.add(javaProgram().toString());
         command.addAll(List.of(
                 // The JVM's own warnings would go to stdout, which is for the ready line.
@@ -81,10 +165,9 @@ final class JavaCommand {
                 "-Dstdout.encoding=UTF-8",
                 "-Dstderr.encoding=UTF-8",
                 "-Dstationmaster.log=info"));
-        command.addAll(List.of(memory));
-        archive(classPath, archive).ifPresent(file -> command.add("-XX:AOTCache=" + file));
+        command.addAll(options);
         String entries = classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
-        command.addAll(List.of("-cp", entries, mainClass));
+        command.addAll(List.of("-cp", entries));
         return command;
     }
 
@@ -94,15 +177,6 @@ final class JavaCommand {
         return ModuleLayer.boot().findModule("javafx.graphics").isPresent()
                 ? "ALL-UNNAMED,javafx.graphics"
                 : "ALL-UNNAMED";
-    }
-
-    /// What a JVM loaded and learnt when the program was built, beside our own JAR: it halves the time of a start.
-    /// A package has one archive for all its programs.
-    private static Optional<Path> archive(List<Path> classPath, String name) {
-        return Stream.of(name, "stationmaster.aot")
-                .map(classPath.getFirst()::resolveSibling)
-                .filter(Files::exists)
-                .findFirst();
     }
 
     private static Path javaProgram() {

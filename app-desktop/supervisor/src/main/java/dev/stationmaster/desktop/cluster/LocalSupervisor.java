@@ -2,12 +2,10 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.gateway.Patience;
 import dev.stationmaster.gateway.SupervisorClient;
+import dev.stationmaster.metadata.ProcessExit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /// The supervisor of a data directory on this machine, as other programs find it.
 public final class LocalSupervisor {
@@ -68,17 +66,11 @@ public final class LocalSupervisor {
     }
 
     private static void awaitEnd(ProcessHandle supervisor) {
-        try {
-            supervisor.onExit().get(Patience.CHANGE.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException late) {
+        if (!ProcessExit.await(supervisor, Patience.CHANGE)) {
             throw ClusterException.failed(
                     "SM-STOP",
                     "the supervisor (pid " + supervisor.pid() + ") is still running after "
                             + Patience.CHANGE.toSeconds() + " s");
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
         }
     }
 }

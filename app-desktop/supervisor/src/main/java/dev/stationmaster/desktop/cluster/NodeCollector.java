@@ -1,8 +1,10 @@
 package dev.stationmaster.desktop.cluster;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Chooses the garbage collector of a node. `jpackage/launch.sh` has the same rule for a node without a supervisor.
 ///
@@ -11,19 +13,27 @@ import java.util.regex.Pattern;
 final class NodeCollector {
     private static final int G1_CORES_MIN = 4;
     private static final Pattern CHOICE = Pattern.compile("-XX:[+-]Use\\w+GC\\b");
-    private static final List<String> OPTION_VARIABLES =
-            List.of(JavaCommand.OPTIONS_VARIABLE, "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private NodeCollector() {}
+
+    static boolean replacesSerial(String options) {
+        return Stream.of("G1", "Parallel", "Z", "Shenandoah")
+                .anyMatch(name -> options.contains("-XX:+Use" + name + "GC"));
+    }
+
+    private static boolean isNamedIn(String options) {
+        return CHOICE.matcher(options).find();
+    }
 
     /// The JVM options that follow `-XX:+UseSerialGC`. There are none if the user's options name a collector, because a
     /// JVM with two does not start.
     ///
     /// @param cores the node's share
     static List<String> options(int cores, Map<String, String> environment) {
-        boolean isChosen = OPTION_VARIABLES.stream()
-                .anyMatch(name ->
-                        CHOICE.matcher(environment.getOrDefault(name, "")).find());
+        Map<String, String> effective = new HashMap<>(environment);
+        JvmSettings.filterUserOptions(effective);
+        boolean isChosen = Stream.concat(Stream.of(JavaCommand.OPTIONS_VARIABLE), JvmSettings.USER_VARIABLES.stream())
+                .anyMatch(name -> isNamedIn(effective.getOrDefault(name, "")));
         return cores < G1_CORES_MIN || isChosen ? List.of() : List.of("-XX:-UseSerialGC", "-XX:+UseG1GC");
     }
 }

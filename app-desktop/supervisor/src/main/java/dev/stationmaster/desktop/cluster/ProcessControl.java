@@ -79,6 +79,13 @@ final class ProcessControl {
         }
     }
 
+    /// Tells the nodes that all of them are about to stop, so that they transfer no leadership.
+    void announceClusterStop(Collection<Supervised> nodes) {
+        loop.callAndWait(() ->
+                        nodes.stream().flatMap(node -> node.child().stream()).toList())
+                .forEach(child -> child.sendCommand("cluster-stop"));
+    }
+
     void stopAll(Collection<Supervised> all, Duration patience) {
         List<Child> children = all.stream()
                 .flatMap(process -> loop

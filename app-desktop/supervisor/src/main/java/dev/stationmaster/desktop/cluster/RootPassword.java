@@ -58,8 +58,8 @@ public final class RootPassword {
 
     /// At a start: stores a password that was set while nothing ran.
     ///
-    /// @return whether it is the one of the plan; empty where none waited
-    static Optional<Boolean> storeWaiting(ClusterPlan plan) {
+    /// @return its hash; empty where none waited
+    static Optional<String> storeWaiting(ClusterPlan plan) {
         Path file = waitingFile(plan.data());
         return JsonFile.read(file, Waiting.class).map(waiting -> {
             String told = "Changed the password of user root in the data directory";
@@ -70,7 +70,7 @@ public final class RootPassword {
             if (!file.toFile().delete()) {
                 throw ClusterException.failed("SM-DATA", "failed to delete " + file);
             }
-            return PasswordHash.matches(plan.secrets().rootPassword(), waiting.hash());
+            return waiting.hash();
         });
     }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.stationmaster.engine.contract.StopTimeouts;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.OperatingSystem;
+import dev.stationmaster.metadata.ProcessExit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// Nodes, gateways and PostgreSQL servers of a data directory that its supervisor does not own.
@@ -96,10 +96,7 @@ public final class StrayProcesses {
     }
 
     private static boolean awaitExit(ProcessHandle process) {
-        process.onExit()
-                .completeOnTimeout(process, EXIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-        return !process.isAlive();
+        return ProcessExit.await(process, EXIT_TIMEOUT);
     }
 
     private Optional<String> identify(ProcessHandle process) {

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.DiskReserve;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -101,13 +102,14 @@ final class SupervisedNodes {
 
     private synchronized List<String> command(int node, NodeMemory memory) {
         memory.reload(options.data(), plan().nodes().size());
+        List<String> jvmOptions = new ArrayList<>(JavaCommand.clusterOptions(options.data()));
+        jvmOptions.addAll(NodeLimits.nodeOptions(options.data()));
         List<String> command = JavaCommand.node(
                 releases.classPath(Supervised.nodeName(node)),
-                programs.nodeMain(),
+                JavaCommand.isTraining() && node == 1 ? Training.NODE_MAIN : programs.nodeMain(),
                 memory.mebibytes(),
                 plan().nodes().size(),
-                NodeLimits.nodeOptions(options.data()));
-        JavaCommand.maybeConfine(command, options.data());
+                jvmOptions);
         command.addAll(
                 List.of("--config", plan().writeNodeConfig(node, disks.ids()).toString()));
         return command;

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -25,9 +26,8 @@ import tools.jackson.databind.JsonNode;
 
 /// Starts a cluster, keeps it running and stops it.
 ///
-/// Start: lock, identity, what a dead supervisor left, ports; then PostgreSQL with its migrations and the nodes at
-/// the same time (a node needs no database to be ready), then the gateway, then a login as root at each node. A
-/// quorum of the nodes is enough. Stop is the reverse.
+/// Start: lock, identity, what a dead supervisor left, ports; then [ClusterStartup]. A quorum of the nodes is enough.
+/// Stop: the gateway, the nodes, then PostgreSQL.
 ///
 /// State is confined to the [SupervisorLoop]; `start`, `stop` and `awaitStopped` are for other
 /// threads.
@@ -48,6 +48,7 @@ public final class Supervisor {
     private final Processes processes;
     private final ProcessControl processControl;
     private final ControlRequests requests;
+    private final BackgroundTraining training;
 
     /// Set once by `start`, read by other threads after it.
     private volatile @Nullable ManagedCluster cluster;
@@ -61,6 +62,7 @@ public final class Supervisor {
 
     Supervisor(ClusterOptions options, Programs programs, Installation installation) {
         this.installation = installation;
+        this.training = new BackgroundTraining(installation);
         this.options = options;
         this.programs = programs;
         this.processes = new Processes(options.data());
@@ -88,6 +90,7 @@ public final class Supervisor {
                     LOG_CHECK_PERIOD, () -> BoundedLog.cutIfFull(options.data().log(Database.NAME)));
             made.plan().tls().ifPresent(tls -> loop.repeat(TLS_CHECK_PERIOD, () -> tls.refresh(Instant.now())));
             loop.repeat(REJOIN_CHECK_PERIOD, () -> rejoinDamagedNodes(made));
+            loop.schedule(BackgroundTraining.DELAY, training::maybeStart);
             return started(made, problems, warnings);
         } catch (RuntimeException cause) {
             stop();
@@ -109,20 +112,16 @@ public final class Supervisor {
             if (stopped.getCount() == 0) {
                 return;
             }
+            training.cancel();
             ManagedCluster made = cluster;
             if (made != null) {
                 requests.onClusterStopping();
                 made.scaler().close();
-                if (TemporaryDirectory.isTemporary(options.data())) {
-                    // Their data is about to be deleted.
-                    processControl.kill(made.gateway());
-                    made.nodes().values().forEach(processControl::kill);
-                }
-                processControl.stopAll(List.of(made.gateway()), StopTimeouts.GATEWAY_KILL);
-                processControl.stopAll(made.nodes().values(), StopTimeouts.NODE_KILL);
+                stopJavaProcesses(made);
                 made.database().stop(StopTimeouts.DATABASE);
                 made.releases().close();
             }
+            training.awaitExit();
             ControlSocket control = socket;
             if (control != null) {
                 options.data().supervisorFile().toFile().delete();
@@ -142,6 +141,28 @@ public final class Supervisor {
         } finally {
             stopLock.unlock();
         }
+    }
+
+    private void stopJavaProcesses(ManagedCluster made) {
+        List<Supervised> all = new ArrayList<>(made.nodes().values());
+        all.addFirst(made.gateway());
+        if (isDisposable()) {
+            all.forEach(processControl::kill);
+            return;
+        }
+        processControl.announceClusterStop(made.nodes().values());
+        if (JavaCommand.isTraining()) {
+            // They write their recordings when they exit.
+            processControl.stopAll(all, Training.TIMEOUT);
+            return;
+        }
+        processControl.stopAll(List.of(made.gateway()), StopTimeouts.GATEWAY_KILL);
+        processControl.stopAll(made.nodes().values(), StopTimeouts.NODE_KILL);
+    }
+
+    /// The data of a training is deleted too, but it must record the start and stop of a lasting cluster.
+    private boolean isDisposable() {
+        return TemporaryDirectory.isTemporary(options.data()) && !JavaCommand.isTraining();
     }
 
     private ManagedCluster prepare(Consumer<String> notice, List<String> warnings) {
@@ -231,15 +252,18 @@ public final class Supervisor {
         }
     }
 
-    private EmbeddedDatabase.Config bundled(Secrets secrets, int port) {
+    private EmbeddedDatabase bundled(Secrets secrets, int port) {
         DataDirectory data = options.data();
-        return new EmbeddedDatabase.Config(
+        EmbeddedDatabase.Config config = new EmbeddedDatabase.Config(
                 data.postgres(),
                 programs.postgresPrograms().orElse(data.postgresPrograms()),
                 port,
                 secrets.postgresPassword(),
                 data.log(Database.NAME),
-                TemporaryDirectory.isTemporary(data));
+                isDisposable());
+        Optional<Path> template =
+                isDisposable() ? StartupCache.DATABASE.find(installation.classPath()) : Optional.empty();
+        return template.map(file -> EmbeddedDatabase.of(config, file)).orElseGet(() -> EmbeddedDatabase.of(config));
     }
 
     private static void requireSpace(DataDirectory data) {
@@ -257,8 +281,8 @@ public final class Supervisor {
     private Supervised supervisedGateway(SupervisedNodes nodes, Releases releases, Path control) {
         DataDirectory data = options.data();
         Supplier<List<String>> command = () -> {
-            List<String> words = JavaCommand.gateway(releases.classPath(Supervised.GATEWAY), programs.gatewayMain());
-            JavaCommand.maybeConfine(words, data);
+            List<String> words = JavaCommand.gateway(
+                    releases.classPath(Supervised.GATEWAY), programs.gatewayMain(), JavaCommand.clusterOptions(data));
             words.addAll(
                     List.of("--config", nodes.plan().writeGatewayConfig(control).toString()));
             return words;

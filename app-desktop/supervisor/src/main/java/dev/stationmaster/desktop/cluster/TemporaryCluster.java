@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -48,7 +49,7 @@ public final class TemporaryCluster implements AutoCloseable {
                 JavaCommand.NO_PERF_DATA,
                 "-Dstationmaster.log=warn");
         command.addAll(DetachedSupervisor.words(options, TemporarySupervisor.OPTION));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder builder = JavaCommand.builder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().keySet().removeAll(IGNORED_VARIABLES);
         builder.environment().putAll(DetachedSupervisor.environment(options));
         try {
@@ -61,7 +62,7 @@ public final class TemporaryCluster implements AutoCloseable {
     /// @throws ClusterException if the start failed, or [#close] canceled it
     public StartedCluster awaitReady() throws InterruptedException {
         return DetachedSupervisor.started(
-                DetachedSupervisor.firstLine(supervisor),
+                DetachedSupervisor.awaitFirstLine(supervisor),
                 supervisor,
                 () -> isClosed ? ClusterException.failed("SM-STOPPED", "stopped during startup") : died());
     }
@@ -86,6 +87,15 @@ public final class TemporaryCluster implements AutoCloseable {
             LOG.debug("The supervisor has already exited", ended);
             command.destroy();
         }
+    }
+
+    /// Kills the JVMs, which in a training would write their recordings before they exit. [#close] ends PostgreSQL.
+    void kill() {
+        Optional<String> java = ProcessHandle.current().info().command();
+        List<ProcessHandle> children =
+                supervisor.isAlive() ? supervisor.children().toList() : List.of();
+        supervisor.toHandle().destroyForcibly();
+        children.stream().filter(child -> child.info().command().equals(java)).forEach(ProcessHandle::destroyForcibly);
     }
 
     /// Returns when the processes have ended and the directory is deleted.

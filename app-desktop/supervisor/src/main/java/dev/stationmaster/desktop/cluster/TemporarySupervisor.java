@@ -53,7 +53,9 @@ public final class TemporarySupervisor {
     ///
     /// @throws ClusterException if it did not start
     public void run(Consumer<StartedCluster> onReady, Consumer<String> notice) throws InterruptedException {
-        ProcessSession.detach();
+        if (!JavaCommand.isTraining()) {
+            ProcessSession.detach();
+        }
         Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "stop"));
         try {
             TemporaryDirectory directory = TemporaryDirectory.create(options.data());

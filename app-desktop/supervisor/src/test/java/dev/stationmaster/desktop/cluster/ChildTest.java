@@ -44,8 +44,8 @@ class ChildTest {
     }
 
     private Child ready() throws Exception {
-        List<String> command =
-                JavaCommand.gateway(Installation.ofThisProcess().classPath(), FakeGatewayMain.class.getName());
+        List<String> command = JavaCommand.gateway(
+                Installation.ofThisProcess().classPath(), FakeGatewayMain.class.getName(), List.of());
         Map<String, String> codePage = Map.of("JAVA_TOOL_OPTIONS", "-Dstdout.encoding=US-ASCII");
         // In no folder, so that nothing is written while the test's own is deleted.
         Child child = Child.start("gateway", command, codePage, new BoundedLog(directory.resolve("none/log")));

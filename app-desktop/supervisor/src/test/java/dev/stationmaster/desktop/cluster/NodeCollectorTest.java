@@ -14,6 +14,7 @@ class NodeCollectorTest {
         "4, STATIONMASTER_JAVA_OPTIONS, '', true",
         "16, STATIONMASTER_JAVA_OPTIONS, -XX:+UseGCOverheadLimit -Xlog:gc, true",
         "16, STATIONMASTER_JAVA_OPTIONS, -XX:-UseSerialGC -XX:+UseZGC, false",
+        "16, JAVA_TOOL_OPTIONS, -XX:+UseZGC, true",
         "16, JAVA_TOOL_OPTIONS, -XX:+UseSerialGC, false",
         "16, JDK_JAVA_OPTIONS, -XX:+UseSerialGC, false",
         "16, _JAVA_OPTIONS, -XX:+UseSerialGC, false"

@@ -19,6 +19,7 @@ class CommandStartupTest {
     private static final List<String> NEVER_NEEDED = List.of(
             "sun.security.ssl.SSLContextImpl",
             "sun.nio.ch.Poller",
+            "org.slf4j.LoggerFactory",
             "dev.stationmaster.desktop.cli.CommandHelp",
             "dev.stationmaster.desktop.cli.BackupCommand");
 

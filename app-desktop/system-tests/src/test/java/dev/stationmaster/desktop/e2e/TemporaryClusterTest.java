@@ -70,13 +70,18 @@ class TemporaryClusterTest {
                 cat
                 echo "$STATIONMASTER_NATS_URL"
                 echo "nats://$STATIONMASTER_USER:$STATIONMASTER_PASSWORD@$STATIONMASTER_HOST:$STATIONMASTER_PORT"
-                echo "amqp=$STATIONMASTER_AMQP_URL locale=$LC_ALL"
+                echo "amqp=$STATIONMASTER_AMQP_URL locale=$LC_ALL $JAVA_TOOL_OPTIONS $_JAVA_OPTIONS"
                 trap '"$0" station info orders --json; exit 7' TERM
                 kill -TERM $PPID
                 while sleep 0.1; do :; done
                 """;
         Process run = start(
-                List.of("env", "LC_ALL=C", "STATIONMASTER_AMQP_URL=amqp://inherited"),
+                List.of(
+                        "env",
+                        "LC_ALL=C",
+                        "STATIONMASTER_AMQP_URL=amqp://inherited",
+                        "JAVA_TOOL_OPTIONS=-XX:+UseG1GC",
+                        "_JAVA_OPTIONS=-Xms512m"),
                 "run",
                 "--protocols",
                 "none",
@@ -102,7 +107,7 @@ class TemporaryClusterTest {
         assertThat(lines.get(2))
                 .matches("nats://root:\\w{24}@127\\.0\\.0\\.1:\\d+")
                 .isEqualTo(lines.get(3));
-        assertThat(lines.get(4)).isEqualTo("amqp= locale=C");
+        assertThat(lines.get(4)).isEqualTo("amqp= locale=C -XX:+UseG1GC -Xms512m");
         assertThat(Product.JSON.readTree(lines.get(5)).path("partitions")).hasSize(2);
         assertNothingIsLeft();
     }

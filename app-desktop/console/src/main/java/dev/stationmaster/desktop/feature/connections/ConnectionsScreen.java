@@ -174,9 +174,13 @@ public final class ConnectionsScreen extends ModelScreen<ConnectionsModel> {
         showDetails();
         placeholder.setText(view.silentNodes().isEmpty() ? "" : t("connections.unknown"));
         summary.setText(summary(view));
-        countsDrawing.of(view.nodes(), () -> nodeCounts
-                .getChildren()
-                .setAll(view.nodes().stream().map(ConnectionsScreen::nodeCount).toList()));
+        countsDrawing.of(
+                view.nodes(),
+                () -> nodeCounts
+                        .getChildren()
+                        .setAll(view.nodes().stream()
+                                .map(ConnectionsScreen::nodeCount)
+                                .toList()));
     }
 
     private void showDetails() {

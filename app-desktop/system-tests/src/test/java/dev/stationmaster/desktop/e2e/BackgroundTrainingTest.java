@@ -1,0 +1,129 @@
+package dev.stationmaster.desktop.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.testing.LongRunOnly;
+import dev.stationmaster.testing.StartsProcesses;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Clusters of a copy of this checkout that has no caches.
+@EnabledOnOs(OS.LINUX)
+@StartsProcesses
+class BackgroundTrainingTest {
+    @TempDir
+    Path directory;
+
+    private Path run;
+    private Path temporary;
+
+    @BeforeEach
+    void copyJars() throws IOException {
+        run = Files.createDirectories(directory.resolve("target/run"));
+        temporary = Files.createDirectory(directory.resolve("tmp"));
+        Path built = Product.root().resolve("target/run");
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(built, "*.jar")) {
+            for (Path jar : jars) {
+                Files.copy(jar, run.resolve(jar.getFileName()));
+            }
+        }
+        String arguments = Files.readString(built.resolveSibling("run.args"));
+        Files.writeString(run.resolveSibling("run.args"), arguments.replace(built.toString(), run.toString()));
+    }
+
+    @Test
+    void trainingEndsWithItsCluster() throws IOException {
+        try (RunningCluster cluster = start()) {
+            ProcessHandle training = awaitTraining(cluster);
+
+            cluster.interrupt();
+
+            assertThat(training.isAlive()).isFalse();
+            assertThat(run.resolve("node.aot")).doesNotExist();
+        }
+    }
+
+    @Test
+    @LongRunOnly
+    void trainingThatEndedWithAKilledSupervisorIsCompletedByTheNextCluster() throws IOException {
+        try (RunningCluster cluster = start()) {
+            ProcessHandle training = awaitTraining(cluster);
+            await().until(() -> training.descendants()
+                            .filter(process -> commandLine(process).contains("--config"))
+                            .count()
+                    == 4);
+            List<ProcessHandle> processes =
+                    Stream.concat(Stream.of(training), training.descendants()).toList();
+
+            training.parent().orElseThrow().destroyForcibly();
+
+            await().until(() -> processes.stream().noneMatch(ProcessHandle::isAlive));
+            assertThat(temporary).isEmptyDirectory();
+            assertThat(run.resolve("node.aot")).doesNotExist();
+        }
+        try (RunningCluster cluster = start()) {
+            ProcessHandle training = awaitTraining(cluster);
+            await().until(() -> !training.isAlive());
+            assertThat(temporary).isEmptyDirectory();
+        }
+        try (RunningCluster cluster = start()) {
+            assertThat(Path.of("/proc/" + cluster.ready().at("/nodes/0/pid").asLong() + "/maps"))
+                    .content()
+                    .contains("node.aot");
+            assertThat(Path.of("/proc/" + cluster.ready().path("gatewayPid").asLong() + "/maps"))
+                    .content()
+                    .contains("gateway.aot");
+        }
+    }
+
+    private RunningCluster start() {
+        List<String> launcher = Product.interruptible(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "@" + run.resolveSibling("run.args"),
+                "dev.stationmaster.desktop.boot.Launcher"));
+        return RunningCluster.start(
+                launcher,
+                Map.of("STATIONMASTER_TRAINING", "on", "TMPDIR", temporary.toString()),
+                directory.resolve("cluster/data"));
+    }
+
+    private static ProcessHandle awaitTraining(RunningCluster cluster) {
+        ProcessHandle supervisor =
+                ProcessHandle.of(cluster.ready().path("supervisorPid").asLong()).orElseThrow();
+        return await().until(
+                        () -> supervisor
+                                .children()
+                                .filter(child -> commandLine(child).contains("TrainingMain"))
+                                .findAny(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private static ConditionFactory await() {
+        return Awaitility.await().pollInterval(Duration.ofMillis(500)).atMost(Duration.ofMinutes(25));
+    }
+
+    private static String commandLine(ProcessHandle process) {
+        try {
+            return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"), StandardCharsets.ISO_8859_1);
+        } catch (IOException _) {
+            return "";
+        }
+    }
+}
