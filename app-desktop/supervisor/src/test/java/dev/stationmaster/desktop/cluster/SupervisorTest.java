@@ -543,12 +543,12 @@ class SupervisorTest {
                 kept.jdbcUrl() + "?options=-c%20post_auth_delay%3D3", kept.jdbcUser(), kept.jdbcPassword());
         MetadataConfig refusing = new MetadataConfig(kept.jdbcUrl(), kept.jdbcUser(), "wrong");
         try (SupervisorLoop loop = new SupervisorLoop()) {
-            CompletableFuture<Boolean> refused =
+            CompletableFuture<?> refused =
                     Database.external(refusing, loop, new Processes(data())).start("memphis");
             assertThat(Database.external(slow, loop, new Processes(data()))
                             .start("memphis")
                             .join())
-                    .isTrue();
+                    .hasValueSatisfying(hash -> assertThat(hash).startsWith("$2a$"));
             assertThatThrownBy(refused::join).hasMessageContaining("password authentication failed");
         }
     }
