@@ -160,11 +160,8 @@ final class LifecycleSample {
 
     private void useLimitedQueue(int round) throws Exception {
         String queue = "limited" + round;
-        assertThat(client.call("$JS.API.STREAM.INFO." + queue + "$1", Map.of())
-                        .at("/config/max_age")
-                        .asLong())
-                .as("the TTL of %s", queue)
-                .isEqualTo(QUEUE_TTL.toNanos());
+        JsonNode policy = consumer(queue + "$1", "amqp").at("/config/metadata/stationmaster.queue");
+        assertThat(policy.asString()).as("the policy of %s", queue).contains("ttl-ms=" + QUEUE_TTL.toMillis());
         try (Connection connection = AmqpSample.connect(cluster)) {
             Channel channel = connection.createChannel();
             channel.confirmSelect();
