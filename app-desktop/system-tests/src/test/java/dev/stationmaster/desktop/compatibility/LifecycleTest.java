@@ -229,6 +229,9 @@ class LifecycleTest {
         return await("contents that no longer change")
                 .atMost(TIMEOUT.multipliedBy(2))
                 .pollInterval(Duration.ofSeconds(2))
+                // The gateway may still list the consumer of an object's download, and then no longer find it.
+                .ignoreExceptionsMatching(
+                        failure -> String.valueOf(failure.getMessage()).contains("SM-GROUP-UNKNOWN"))
                 .until(() -> read(client), contents -> contents.equals(previous.getAndSet(contents)));
     }
 
