@@ -189,6 +189,9 @@ class LedgerPropertyTest {
         }
 
         private void limit() {
+            // Any update also removes the messages that no consumer needs, which the new limits are not the cause of.
+            apply(replica -> replica.update(settings.stream(), time));
+            onRemoved(_ -> RemovalCause.CONSUMED);
             settings.maxMessages = pick(List.of(-1L, -1L, 50L));
             settings.maxBytes = pick(List.of(-1L, -1L, 3_000L));
             apply(replica -> replica.update(settings.stream(), time));
