@@ -40,7 +40,7 @@ class LifecycleTest {
     /// Long enough for the schedules and the short TTL of [ScheduleSample].
     private static final Duration SLEEP = Duration.ofHours(36);
 
-    private record Backup(Path file, int nodes, SortedMap<String, JsonNode> contents) {}
+    private record Backup(Path file, int nodes, boolean isAfterSleep, SortedMap<String, JsonNode> contents) {}
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path temporary;
@@ -127,7 +127,7 @@ class LifecycleTest {
                     new LifecycleSample(cluster, client).createNamedConsumer();
                     expected = readSettled(client);
                 }
-                backup = new Backup(temporary.resolve("cluster.backup"), nodes, expected);
+                backup = new Backup(temporary.resolve("cluster.backup"), nodes, hasSlept, expected);
                 run("backup", backup.file().toString());
             }
             case RESTORE -> {
@@ -135,6 +135,8 @@ class LifecycleTest {
                 startEmptyCluster("restored");
                 run("restore", backup.file().toString(), "--replicas", "" + nodes);
                 expected = backup.contents();
+                // A restore skips the occurrences since its backup.
+                hasSlept = backup.isAfterSleep();
             }
         }
     }
