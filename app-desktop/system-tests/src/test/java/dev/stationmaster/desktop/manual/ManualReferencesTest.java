@@ -40,6 +40,7 @@ class ManualReferencesTest {
             "--long",
             "--seed",
             "--against",
+            "--program",
             "--bare",
             "--fsync-delay",
             "--rounds",
