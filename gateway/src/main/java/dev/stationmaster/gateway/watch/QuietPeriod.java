@@ -10,8 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /// The time after a sample of an idle cluster, during which every node holds an [ActivityRequest] and so vouches that
 /// the sample still applies. A node of an earlier release holds none, which ends the period at once. Confined to the
-/// watch
-/// thread.
+/// watch thread.
 final class QuietPeriod implements AutoCloseable {
     /// How often [#continues] is called, and how late a node may report a change.
     static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -245,9 +245,7 @@ public final class Watch implements AutoCloseable {
         isPostponed = true;
         try (QuietPeriod quiet = new QuietPeriod(link, picture.sample())) {
             quiet.begin(this::wakeUp);
-            while (quiet.continues(System.nanoTime(), System.currentTimeMillis())
-                    && activity.isIdle()
-                    && !events.hasReaders()) {
+            while (quiet.continues(System.nanoTime(), System.currentTimeMillis()) && isIdle()) {
                 if (!Long.valueOf(0).equals(picture.lag())) {
                     // The warnings about a backlog depend on its age.
                     takeUnchanged(quiet.takeSamples());

@@ -28,12 +28,12 @@ final class Program {
     /// Blocks until it has ended; an interrupt ends it.
     ///
     /// @throws IOException with the program's own words when it failed
-    static void run(List<String> command, Duration patience) throws IOException {
-        run(command, "", patience);
+    static void run(List<String> command, Duration timeout) throws IOException {
+        run(command, "", timeout);
     }
 
     /// @param input a few lines at most, which fit into the pipe
-    static void run(List<String> command, String input, Duration patience) throws IOException {
+    static void run(List<String> command, String input, Duration timeout) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (OutputStream out = process.getOutputStream()) {
             out.write(input.getBytes(StandardCharsets.UTF_8));
@@ -41,9 +41,9 @@ final class Program {
         CompletableFuture<String> output = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> output.complete(read(process)));
         try {
-            if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                throw new IOException(command.getFirst() + " did not finish within " + patience.toSeconds() + " s");
+                throw new IOException(command.getFirst() + " did not finish within " + timeout.toSeconds() + " s");
             }
         } catch (InterruptedException cause) {
             cancel(process);

@@ -23,7 +23,7 @@ public final class Launcher {
         String[] words = OperatingSystem.current() == OperatingSystem.WINDOWS
                 ? WindowsArguments.ofThisProcess(arguments)
                 : arguments;
-        if (words.length == 1 && words[0].startsWith("-") && Version.isRequested(words)) {
+        if (Version.isRequested(words)) {
             System.out.println(Version.line());
             return;
         }

@@ -20,7 +20,7 @@ final class SilentPeers implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SilentPeers.class);
 
-    private final Duration patience;
+    private final Duration timeout;
     private final Supplier<Collection<RatisLog>> logs;
     private final Connections connections;
     private final Map<Integer, Long> connectedAnew = new HashMap<>();
@@ -34,16 +34,16 @@ final class SilentPeers implements AutoCloseable {
     }
 
     SilentPeers(
-            Duration patience,
+            Duration timeout,
             Supplier<Collection<RatisLog>> logs,
             Connections connections,
             Supplier<IdleDetector> idle) {
-        this.patience = patience;
+        this.timeout = timeout;
         this.logs = logs;
         this.connections = connections;
-        this.warnings = new SilenceWarnings(patience);
-        Duration period = patience.dividedBy(4);
-        this.worker = Worker.paced("raft silent peers", period, () -> idle.get().pause(period, patience), this::look);
+        this.warnings = new SilenceWarnings(timeout);
+        Duration period = timeout.dividedBy(4);
+        this.worker = Worker.paced("raft silent peers", period, () -> idle.get().pause(period, timeout), this::look);
     }
 
     void start() {
@@ -56,7 +56,7 @@ final class SilentPeers implements AutoCloseable {
 
     private void look() {
         Set<Integer> silent = new HashSet<>();
-        logs.get().forEach(log -> silent.addAll(log.silentFollowers(patience)));
+        logs.get().forEach(log -> silent.addAll(log.silentFollowers(timeout)));
         warnings.update(silent, Duration.ofNanos(System.nanoTime() - createdNanos));
         connectedAnew.keySet().retainAll(silent);
         silent.forEach(this::connectAnew);
@@ -65,11 +65,11 @@ final class SilentPeers implements AutoCloseable {
     private void connectAnew(int node) {
         long now = System.nanoTime();
         Long before = connectedAnew.get(node);
-        if (before != null && now - before < patience.toNanos()) {
+        if (before != null && now - before < timeout.toNanos()) {
             return;
         }
         if (before == null) {
-            LOG.info("Reconnecting to node {} after {} s without a response", node, patience.toSeconds());
+            LOG.info("Reconnecting to node {} after {} s without a response", node, timeout.toSeconds());
         }
         connectedAnew.put(node, now);
         connections.reset(node);
