@@ -137,7 +137,7 @@ package_product() (
   run=$home/target/run
   mkdir -p "$run" && cd "$home" || exit
   rm -f "$run/"*.aot
-  tr : '\n' <app-desktop/console/target/classpath | grep '\.jar$' >target/libraries.txt || exit
+  tr : '\n' <app-desktop/console/target/classpath | grep '\.jar$' | picocli_first >target/libraries.txt || exit
   { printf '%s.jar\n' gateway broker-engine metadata && cat target/libraries.txt; } | class_path_manifest >target/manifest.txt
   write_jar app-desktop --manifest target/manifest.txt && write_jar gateway && write_jar broker-engine && write_jar metadata || exit
   path=$run/app-desktop.jar:$run/gateway.jar:$run/broker-engine.jar:$run/metadata.jar:$(paste -s -d : target/libraries.txt)
@@ -146,6 +146,11 @@ package_product() (
   touch -r target/started target/run.args.new
   mv target/run.args.new target/run.args
 )
+
+# Orders JARs, one on each line. No AOT cache holds picocli's classes, so each command opens every JAR that precedes them.
+picocli_first() {
+  awk '/picocli[^\/]*$/ { print; next } { rest = rest $0 "\n" } END { printf "%s", rest }'
+}
 
 # Packs the modules below the directory $1; further arguments are options of jar. The file is replaced, not overwritten:
 # a program may be running from it.

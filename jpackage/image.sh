@@ -100,7 +100,7 @@ build_rehearsal() {
 }
 
 jar_names() {
-  for jar in "$work"/app/*.jar; do echo "${jar##*/}"; done | LC_ALL=C sort
+  for jar in "$work"/app/*.jar; do echo "${jar##*/}"; done | LC_ALL=C sort | picocli_first
 }
 
 class_path() {
