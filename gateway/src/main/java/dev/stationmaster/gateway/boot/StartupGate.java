@@ -77,7 +77,7 @@ final class StartupGate {
         await(START_TIMEOUT, _ -> isDatabaseReady.getAsBoolean());
     }
 
-    /// Waits until the supervisor has seen the replicas catch up, which it checks after the gateway is ready.
+    /// Waits until the supervisor has seen the replicas catch up, and the gateway is ready.
     void awaitRunning() {
         await(SYNC_TIMEOUT, _ -> false);
     }

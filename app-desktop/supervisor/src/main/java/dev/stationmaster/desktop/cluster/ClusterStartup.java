@@ -16,7 +16,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/// The startup sequence: database, nodes and gateway in parallel, then a login at each node.
+/// The startup sequence: database, nodes and gateway in parallel, then a login and a health check at each node.
 final class ClusterStartup {
     private static final Duration LOGIN_PATIENCE = Duration.ofMinutes(1);
 
@@ -62,6 +62,7 @@ final class ClusterStartup {
         } finally {
             lowered.ifPresent(SessionPriority::restore);
         }
+        HealthProbe.awaitInSync(state.status(made).nodes(), state::isStopping);
         processControl.await(gateway, List.of());
         gateway.join().path("warnings").forEach(warning -> notice.accept(warning.asString()));
         return nodes.problems();

@@ -82,7 +82,6 @@ public final class Supervisor {
             cluster = made;
             Instant begun = Instant.now();
             List<String> problems = new ClusterStartup(options, loop, state, processControl).run(made, notice);
-            HealthProbe.awaitInSync(state.status(made).nodes(), state::isStopping);
             warnings.addAll(OlderDatabase.reports(made.plan().database(), begun));
             saveNetwork(made.plan().ports());
             state.markRunning();
