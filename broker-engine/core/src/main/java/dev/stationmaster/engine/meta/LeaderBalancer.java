@@ -13,12 +13,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Spreads the leaderships of groups over the nodes while this node leads the meta group
 /// (architecture.md#raft-groups): one at a time,
-/// and only to nodes that have been there for a minute. Confined to the thread of its duty.
+/// and only to nodes that have been there for a minute. Groups without streams have no load, and stay where they are.
+/// Confined to the thread of its duty.
 public final class LeaderBalancer {
     private static final Logger log = LoggerFactory.getLogger(LeaderBalancer.class);
     private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -26,14 +28,21 @@ public final class LeaderBalancer {
     private static final long BETWEEN_MOVES_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final GroupHost groups;
+    private final Directory directory;
     private final IntPredicate able;
     private final BiConsumer<GroupId, Integer> handOver;
     private final Ticker ticker;
     private final Map<Integer, Long> upSince = new HashMap<>();
     private long notBefore;
 
-    private LeaderBalancer(GroupHost groups, IntPredicate able, BiConsumer<GroupId, Integer> handOver, Ticker ticker) {
+    LeaderBalancer(
+            GroupHost groups,
+            Directory directory,
+            IntPredicate able,
+            BiConsumer<GroupId, Integer> handOver,
+            Ticker ticker) {
         this.groups = groups;
+        this.directory = directory;
         this.able = able;
         this.handOver = handOver;
         this.ticker = ticker;
@@ -43,15 +52,19 @@ public final class LeaderBalancer {
     /// @param able whether a node is there, has room on its disk and has no damaged or lagging replica
     /// @param handOver asks the group's leader to hand leadership to the node
     public static LeaderDuty duty(
-            GroupHost groups, IntPredicate able, BiConsumer<GroupId, Integer> handOver, Ticker ticker) {
+            GroupHost groups,
+            Directory directory,
+            IntPredicate able,
+            BiConsumer<GroupId, Integer> handOver,
+            Ticker ticker) {
         return new LeaderDuty(
                 "leader balancer",
                 Duration.ZERO,
                 PAUSE,
-                () -> new LeaderBalancer(groups, able, handOver, ticker)::look);
+                () -> new LeaderBalancer(groups, directory, able, handOver, ticker)::look);
     }
 
-    private void look() {
+    void look() {
         long now = ticker.nanos();
         List<Led> led = groups.groups().stream()
                 .filter(group ->
@@ -62,7 +75,10 @@ public final class LeaderBalancer {
         if (now - notBefore < 0) {
             return;
         }
-        LeaderSpread.next(led, ready).ifPresent(move -> {
+        Set<GroupId> used = directory.streams().stream().map(StreamRef::group).collect(Collectors.toSet());
+        List<Led> loaded =
+                led.stream().filter(one -> used.contains(one.group())).toList();
+        LeaderSpread.next(loaded, ready).ifPresent(move -> {
             log.info(
                     "[group {}] Rebalancing: transferring leadership to node {} from node {}",
                     move.group(),

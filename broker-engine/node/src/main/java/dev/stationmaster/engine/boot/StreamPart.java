@@ -233,7 +233,11 @@ final class StreamPart {
         });
         if (!isAlone() || topology.isPresent()) {
             first.addDuty(LeaderBalancer.duty(
-                    groups(), node -> mayLead(node) && !stepDowns.isRecent(node), this::handOver, Ticker.system()));
+                    groups(),
+                    directory,
+                    node -> mayLead(node) && !stepDowns.isRecent(node),
+                    this::handOver,
+                    Ticker.system()));
             stores.ifPresent(open -> first.addDuty(LostNodes.duty(open, this::lostNodes)));
             roster.ifPresent(open -> parts.timer().scheduleWithFixedDelay(() -> confirm(open), 5, 5, TimeUnit.SECONDS));
         }
