@@ -22,9 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,17 +42,13 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
     /// `code` of a publish of which nobody knows whether it was stored.
     private static final int OUTCOME_UNKNOWN_STATUS = 504;
 
-    /// A timeout comes so much too late at most.
-    private static final long SWEEP_MILLIS = 50;
-
     private record Waiting(String subject, CompletableFuture<Message> reply, long endTicks) {}
 
     private final String user;
     private final String connectionId;
     private final java.util.function.Consumer<Connection> onRefused;
     private final Set<Waiting> waiting = ConcurrentHashMap.newKeySet();
-    private final ScheduledExecutorService timer;
-    private final AtomicBoolean isSweepDue = new AtomicBoolean();
+    private final DeadlineTimer sweeps;
     private volatile @Nullable Connection connection;
     private volatile boolean closed;
 
@@ -65,7 +59,7 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
             String connectionId,
             ScheduledExecutorService timer,
             java.util.function.Consumer<Connection> onRefused) {
-        this.timer = timer;
+        this.sweeps = new DeadlineTimer(timer, this::sweep);
         this.user = user;
         this.connectionId = connectionId;
         this.onRefused = onRefused;
@@ -157,34 +151,30 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
             // It was lost meanwhile, perhaps before `entry` could be seen by the listener.
             reply.completeExceptionally(lost());
         }
-        sweepSoon();
+        sweepBy(entry.endTicks);
         return reply.whenComplete((_, _) -> waiting.remove(entry));
     }
 
-    /// One timer for all who wait: one for each would wake its thread for every message.
-    private void sweepSoon() {
-        if (!isSweepDue.getAndSet(true)) {
-            try {
-                var _ = timer.schedule(this::sweep, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (RejectedExecutionException _) {
-                // The gateway ends.
-                isSweepDue.set(false);
-                waiting.forEach(entry -> entry.reply.completeExceptionally(lost()));
-            }
+    private void sweepBy(long deadlineNanos) {
+        try {
+            sweeps.runBy(deadlineNanos);
+        } catch (RejectedExecutionException _) {
+            // The gateway ends.
+            waiting.forEach(entry -> entry.reply.completeExceptionally(lost()));
         }
     }
 
     private void sweep() {
-        isSweepDue.set(false);
         long nowTicks = System.nanoTime();
         for (Waiting entry : waiting) {
             if (nowTicks - entry.endTicks >= 0) {
                 entry.reply.completeExceptionally(new TimeoutException());
             }
         }
-        if (!waiting.isEmpty()) {
-            sweepSoon();
-        }
+        waiting.stream()
+                .mapToLong(entry -> entry.endTicks - nowTicks)
+                .min()
+                .ifPresent(delay -> sweepBy(nowTicks + delay));
     }
 
     private static PubAck pubAck(byte[] json) {
