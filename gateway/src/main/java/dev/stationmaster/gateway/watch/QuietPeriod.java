@@ -3,14 +3,15 @@ package dev.stationmaster.gateway.watch;
 import dev.stationmaster.engine.contract.ActivityRequest;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// The time after a sample of an idle cluster, during which every node holds an [ActivityRequest] and so vouches that
-/// the sample still applies. A node of an earlier release holds none, which ends the period at once. Confined to the
-/// watch thread.
+/// The time after a sample of an idle cluster, during which every node holds an [ActivityRequest]. A node of an
+/// earlier release holds none, which ends the period at once. A node that hangs is silent too, so only the next sample
+/// shows for how long the last one applied. Confined to the watch thread.
 final class QuietPeriod implements AutoCloseable {
     /// How often [#continues] is called, and how late a node may report a change.
     static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -20,12 +21,17 @@ final class QuietPeriod implements AutoCloseable {
 
     private static final Duration TIMEOUT = ActivityRequest.HOLD.plusSeconds(3);
 
+    /// A node stops being idle within this time when another one hangs.
+    private static final long PEER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final BrokerLink link;
     private final Sample sample;
     private final List<Thread> requests = new ArrayList<>();
     private long checkedNanos;
     private long coveredNanos;
     private volatile boolean isOver;
+    private volatile boolean hasResponse;
+    private volatile boolean hasPausedNode;
 
     QuietPeriod(BrokerLink link, Sample sample) {
         this.link = link;
@@ -39,7 +45,7 @@ final class QuietPeriod implements AutoCloseable {
         for (ClusterReply.Node node : sample.cluster().orElseThrow().nodeList()) {
             requests.add(Thread.ofVirtual().name("activity").start(() -> {
                 try {
-                    link.request(ActivityRequest.subject(node.id()), new byte[0], TIMEOUT);
+                    onResponse(link.request(ActivityRequest.subject(node.id()), new byte[0], TIMEOUT));
                 } catch (BrokerException _) {
                     // The next sample shows why.
                 } finally {
@@ -48,6 +54,23 @@ final class QuietPeriod implements AutoCloseable {
                 }
             }));
         }
+    }
+
+    void onResponse(byte[] response) {
+        if (new String(response, StandardCharsets.US_ASCII).equals(ActivityRequest.PAUSED)) {
+            hasPausedNode = true;
+        }
+        hasResponse = true;
+    }
+
+    /// Until when all nodes are known to have been responsive and unchanged.
+    ///
+    /// @param isHealthy whether the first sample after this period is
+    long confirmedNanos(boolean isHealthy) {
+        if (hasPausedNode || !(isHealthy || hasResponse)) {
+            return sample.atNanos();
+        }
+        return isHealthy ? checkedNanos : checkedNanos - PEER_TIMEOUT_NANOS;
     }
 
     boolean continues(long nowNanos, long nowMillis) {

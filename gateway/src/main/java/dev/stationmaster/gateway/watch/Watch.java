@@ -10,6 +10,7 @@ import dev.stationmaster.gateway.history.History;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +54,11 @@ public final class Watch implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition drawn = lock.newCondition();
     private final Condition wanted = lock.newCondition();
+    /// The period before the next round, and the repeated pictures that the history gets if that round confirms them.
+    /// Confined to the watch thread.
+    private Optional<QuietPeriod> lastQuiet = Optional.empty();
+
+    private final List<Picture> unconfirmed = new ArrayList<>();
     private long rounds;
     private boolean isUnderWay = true;
     private int looksAnew;
@@ -210,6 +216,8 @@ public final class Watch implements AutoCloseable {
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        } finally {
+            lastQuiet.ifPresent(QuietPeriod::close);
         }
     }
 
@@ -243,7 +251,9 @@ public final class Watch implements AutoCloseable {
     /// Called with the lock.
     private void pauseWhileIdle() throws InterruptedException {
         isPostponed = true;
-        try (QuietPeriod quiet = new QuietPeriod(link, picture.sample())) {
+        QuietPeriod quiet = new QuietPeriod(link, picture.sample());
+        lastQuiet = Optional.of(quiet);
+        try {
             quiet.begin(this::wakeUp);
             while (quiet.continues(System.nanoTime(), System.currentTimeMillis()) && isIdle()) {
                 if (!Long.valueOf(0).equals(picture.lag())) {
@@ -267,7 +277,7 @@ public final class Watch implements AutoCloseable {
         }
     }
 
-    /// Continues history, trends and the window of the rates as if each second had been sampled.
+    /// Continues the trends and the window of the rates as if each second had been sampled.
     private void takeUnchanged(List<Sample> unchanged) {
         if (unchanged.isEmpty()) {
             return;
@@ -276,7 +286,7 @@ public final class Watch implements AutoCloseable {
             Picture next = new Derivation(sample, picture.sample()).picture(picture);
             trends.take(next);
             unreadEvents.take(next, trends);
-            recorder.take(next);
+            unconfirmed.add(next);
         }
         samples.clear();
         for (int round = 0; round < RATE_ROUNDS; round++) {
@@ -284,11 +294,28 @@ public final class Watch implements AutoCloseable {
         }
     }
 
+    /// Records the part of the last quiet period in which the nodes are known to have been up. The rest stays a gap.
+    private void endQuietPeriod(Sample next) {
+        lastQuiet.ifPresent(quiet -> {
+            quiet.close();
+            long confirmedNanos = quiet.confirmedNanos(next.isHealthy());
+            unconfirmed.stream()
+                    .filter(repeated -> confirmedNanos - repeated.sample().atNanos() >= 0)
+                    .forEach(recorder::take);
+        });
+        lastQuiet = Optional.empty();
+        unconfirmed.clear();
+    }
+
     private Sample round() throws InterruptedException {
         Sample sample = Sample.NONE;
         try {
             long startNanos = System.nanoTime();
-            sample = poller.poll();
+            try {
+                sample = poller.poll();
+            } finally {
+                endQuietPeriod(sample);
+            }
             if (sample.cluster().isPresent() || sample.stations().isPresent()) {
                 take(sample);
             } else {

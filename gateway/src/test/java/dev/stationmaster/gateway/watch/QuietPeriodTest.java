@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.gateway.broker.BrokerLink;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,17 @@ class QuietPeriodTest {
 
         assertThat(continuesAt(33, 33)).isFalse();
         assertThat(quiet.takeSamples()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, , 25", "true, '', 25", "true, paused, 0", "false, , 0", "false, '', 15", "false, paused, 0"})
+    void onlyTimeInWhichAllNodesWereResponsiveIsConfirmed(boolean isHealthy, String response, long expectedSeconds) {
+        continueUntil(25);
+        if (response != null) {
+            quiet.onResponse(response.getBytes(StandardCharsets.US_ASCII));
+        }
+
+        assertThat(quiet.confirmedNanos(isHealthy)).isEqualTo(TimeUnit.SECONDS.toNanos(expectedSeconds));
     }
 
     private void continueUntil(int lastSecond) {
