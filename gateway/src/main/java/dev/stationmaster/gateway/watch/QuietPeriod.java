@@ -63,6 +63,10 @@ final class QuietPeriod implements AutoCloseable {
         hasResponse = true;
     }
 
+    boolean hasPausedNode() {
+        return hasPausedNode;
+    }
+
     /// Until when all nodes are known to have been responsive and unchanged.
     ///
     /// @param isHealthy whether the first sample after this period is

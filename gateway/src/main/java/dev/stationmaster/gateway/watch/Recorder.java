@@ -22,9 +22,18 @@ final class Recorder {
         this.deadLetters = deadLetters;
     }
 
+    OptionalLong deadLetters() {
+        return deadLetters.get();
+    }
+
     void take(Picture picture) {
+        take(picture, deadLetters());
+    }
+
+    /// @param deadLetterCount at the time of the picture
+    void take(Picture picture, OptionalLong deadLetterCount) {
         Map<Series, Double> figures = new HashMap<>();
-        deadLetters.get().ifPresent(count -> put(figures, Series.of(Figure.CLUSTER_DEAD_LETTERS), count));
+        deadLetterCount.ifPresent(count -> put(figures, Series.of(Figure.CLUSTER_DEAD_LETTERS), count));
         // Without the list of stations, the picture repeats the figures of an earlier round.
         if (picture.sample().stations().isPresent()) {
             put(figures, Series.of(Figure.CLUSTER_IN), total(picture, StationFigures::inPerSecond));

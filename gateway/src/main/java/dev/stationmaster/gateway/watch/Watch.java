@@ -59,12 +59,13 @@ public final class Watch implements AutoCloseable {
     private Optional<QuietPeriod> lastQuiet = Optional.empty();
 
     private final List<Picture> unconfirmed = new ArrayList<>();
+    private OptionalLong quietDeadLetters = OptionalLong.empty();
     private long rounds;
     private boolean isUnderWay = true;
     private int looksAnew;
 
     /// Whether the next round, or the one under way, was postponed because the cluster was idle.
-    private boolean isPostponed;
+    private volatile boolean isPostponed;
     // Written by the watch thread under the lock, read by any.
     private volatile Picture picture = Picture.NONE;
     /// When the last round began that returned the list of stations. Written after `picture`.
@@ -253,6 +254,7 @@ public final class Watch implements AutoCloseable {
         isPostponed = true;
         QuietPeriod quiet = new QuietPeriod(link, picture.sample());
         lastQuiet = Optional.of(quiet);
+        quietDeadLetters = recorder.deadLetters();
         try {
             quiet.begin(this::wakeUp);
             while (quiet.continues(System.nanoTime(), System.currentTimeMillis()) && isIdle()) {
@@ -301,7 +303,11 @@ public final class Watch implements AutoCloseable {
             long confirmedNanos = quiet.confirmedNanos(next.isHealthy());
             unconfirmed.stream()
                     .filter(repeated -> confirmedNanos - repeated.sample().atNanos() >= 0)
-                    .forEach(recorder::take);
+                    .forEach(repeated -> recorder.take(repeated, quietDeadLetters));
+            if (quiet.hasPausedNode()) {
+                // The next sample then reports the gap as an event.
+                samples.clear();
+            }
         });
         lastQuiet = Optional.empty();
         unconfirmed.clear();
@@ -381,6 +387,10 @@ public final class Watch implements AutoCloseable {
 
     @Override
     public void close() {
+        if (isPostponed) {
+            // Confirms the quiet period, which the next gateway would otherwise report as not monitored.
+            look();
+        }
         closed = true;
         thread.interrupt();
     }

@@ -62,8 +62,13 @@ final class ClusterStartup {
         } finally {
             lowered.ifPresent(SessionPriority::restore);
         }
-        HealthProbe.awaitInSync(state.status(made).nodes(), state::isStopping);
+        boolean isInSync = HealthProbe.awaitInSync(state.status(made).nodes(), state::isStopping);
+        boolean isGatewayStarting = !gateway.isDone();
         processControl.await(gateway, List.of());
+        if (!isInSync && isGatewayStarting) {
+            // On a slow machine the nodes have shared the processor with the gateway until now.
+            HealthProbe.awaitInSync(state.status(made).nodes(), state::isStopping);
+        }
         gateway.join().path("warnings").forEach(warning -> notice.accept(warning.asString()));
         return nodes.problems();
     }

@@ -54,16 +54,19 @@ public final class HealthProbe {
     /// Waits until the running nodes have caught up, so that a `status` right after a start is conclusive. Gives up
     /// after a few seconds, and does not wait for what takes longer, such as a snapshot, or for a leader while
     /// there is no quorum.
-    static void awaitInSync(List<Node> nodes, BooleanSupplier cancelled) {
+    ///
+    /// @return false if it stopped waiting before that
+    static boolean awaitInSync(List<Node> nodes, BooleanSupplier cancelled) {
         long deadline = System.nanoTime() + SYNC_TIMEOUT.toNanos();
         boolean quorum = 2 * nodes.stream().filter(HealthProbe::isRunning).count() > nodes.size();
         boolean complete = nodes.stream().allMatch(HealthProbe::isRunning);
         while (quorum && !cancelled.getAsBoolean() && System.nanoTime() - deadline < 0) {
             if (assess(nodes, TIMEOUT).stream().noneMatch(node -> isCatchingUp(node, complete))) {
-                return;
+                return true;
             }
             Supervisor.pause();
         }
+        return false;
     }
 
     /// @param complete whether all nodes run; otherwise some groups may be unable to elect a leader
