@@ -10,6 +10,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -102,6 +103,14 @@ public final class CommandLineMain extends CommandGroup {
         }
         if (Arrays.stream(words).anyMatch(CommandLineMain::isDamaged)) {
             return fail(unknownLetters(), json, out, err);
+        }
+        Optional<StatusCommand> status = StatusCommand.tryParse(List.of(words));
+        if (status.isPresent()) {
+            try {
+                return status.get().call();
+            } catch (InterruptedException | RuntimeException cause) {
+                return failed(cause, json, out, err);
+            }
         }
         CommandLine line = commandLineFor(words);
         line.setOut(new PrintWriter(out, true, out.charset()));

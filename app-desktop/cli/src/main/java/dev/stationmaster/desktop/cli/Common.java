@@ -1,9 +1,11 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.DataDirectory;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -17,6 +19,29 @@ final class Common {
 
     @Option(names = "--json", description = "Print results and errors as JSON.")
     private boolean json;
+
+    /// Empty unless the arguments are only `--json` and `--data DIR`, each at most once and with a plain path.
+    static Optional<Common> tryParse(List<String> arguments) {
+        Common common = new Common();
+        for (int i = 0; i < arguments.size(); i++) {
+            if (arguments.get(i).equals("--json") && !common.json) {
+                common.json = true;
+            } else if (arguments.get(i).equals("--data") && common.data == null && i + 1 < arguments.size()) {
+                String path = arguments.get(++i);
+                if (path.isBlank() || path.startsWith("-")) {
+                    return Optional.empty();
+                }
+                try {
+                    common.data = Path.of(path);
+                } catch (InvalidPathException _) {
+                    return Optional.empty();
+                }
+            } else {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(common);
+    }
 
     DataDirectory data() {
         return data == null ? DataDirectory.standard(System.getenv()) : new DataDirectory(data);

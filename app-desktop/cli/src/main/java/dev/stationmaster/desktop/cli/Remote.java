@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /// Which cluster a command speaks to: the one of `--data`, or the one of `--api`.
 final class Remote {
     @Mixin
-    private final Common common = new Common();
+    private final Common common;
 
     @Option(
             names = "--api",
@@ -50,6 +50,14 @@ final class Remote {
 
     @Option(names = "--tls-key", paramLabel = "FILE", description = "Private key (PEM) of the client certificate.")
     private String key = "";
+
+    Remote() {
+        this(new Common());
+    }
+
+    Remote(Common common) {
+        this.common = common;
+    }
 
     boolean json() {
         return common.json();

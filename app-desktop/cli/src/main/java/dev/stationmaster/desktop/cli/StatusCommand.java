@@ -52,10 +52,27 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     @Mixin
-    private final Remote remote = new Remote();
+    private final Remote remote;
 
     @Option(names = "--health-only", description = "Leave out the problems that need attention, which is faster.")
     private boolean healthOnly;
+
+    StatusCommand() {
+        this(new Remote());
+    }
+
+    private StatusCommand(Remote remote) {
+        this.remote = remote;
+    }
+
+    /// The command, if the arguments are `status` with only the [Common] options. Scripts poll it, and loading picocli,
+    /// which no AOT cache holds, would take a third of its time.
+    static Optional<StatusCommand> tryParse(List<String> arguments) {
+        return !arguments.isEmpty() && arguments.getFirst().equals("status")
+                ? Common.tryParse(arguments.subList(1, arguments.size()))
+                        .map(common -> new StatusCommand(new Remote(common)))
+                : Optional.empty();
+    }
 
     @Override
     public Integer call() throws InterruptedException {

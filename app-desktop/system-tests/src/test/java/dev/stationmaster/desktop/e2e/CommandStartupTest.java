@@ -29,10 +29,12 @@ class CommandStartupTest {
     Path directory;
 
     @Test
-    void statusLoadsNoBrokerClient() throws IOException {
+    void statusLoadsNoBrokerClientAndNoParser() throws IOException {
         List<String> classes = loadedClasses("status");
 
-        assertThat(classes).contains("java.net.http.HttpClient").doesNotContain("io.nats.client.Nats");
+        assertThat(classes)
+                .contains("java.net.http.HttpClient")
+                .doesNotContain("io.nats.client.Nats", "picocli.CommandLine$Model$CommandSpec");
         assertThat(classes).doesNotContainAnyElementsOf(NEVER_NEEDED);
     }
 
