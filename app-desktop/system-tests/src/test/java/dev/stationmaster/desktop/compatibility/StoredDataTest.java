@@ -44,7 +44,7 @@ class StoredDataTest {
             .toAbsolutePath();
 
     /// Holds the most kinds of data. The long run opens all fixtures.
-    private static final Path FIXTURE_OF_EVERY_RUN = FIXTURES.resolve("e08d671d/full-three-nodes-killed");
+    private static final Path FIXTURE_OF_EVERY_RUN = FIXTURES.resolve("584dd6ee/full-three-nodes-killed");
 
     static List<DataFixture> fixtures() throws IOException {
         String namePart = System.getenv("STATIONMASTER_FIXTURES");

@@ -65,7 +65,7 @@ class UpgradeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1bffbb1f, CHECKOUT", "e08d671d, CHECKOUT", "e08d671d, PACKAGE"})
+    @CsvSource({"1bffbb1f, CHECKOUT", "e08d671d, CHECKOUT", "e08d671d, PACKAGE", "584dd6ee, CHECKOUT"})
     void aClusterUpgradesNodeByNodeUnderLoad(String release, InstalledRelease.Layout layout) throws IOException {
         startReleasedCluster(release, layout);
         workload.startConsumer(2);
