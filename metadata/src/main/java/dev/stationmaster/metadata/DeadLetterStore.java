@@ -95,6 +95,16 @@ public interface DeadLetterStore {
     /// @param above only ids over this one
     List<Long> ids(DeadLetterChoice which, Instant until, long above, int limit);
 
+    /// The messages of the rows whose last time is before `limit`, for all groups that those rows name.
+    default List<DeadLetterSequences> sequences(DeadLetterChoice which, Instant limit) {
+        return DeadLetterSequences.of(list(new Filter(which, new Place(limit, 0), 10_000, 0)));
+    }
+
+    /// The messages of the rows that [#drop] has taken away.
+    default List<DeadLetterSequences> sequencesOfDrop(long drop) {
+        return List.of();
+    }
+
     /// Gives rows to `send`, one after the other, and marks those that left, unless somebody marked them at `since`
     /// or later. Whoever repeats a wish with the same `since` therefore sends each row once. The times are the
     /// store's own, as that of a job.

@@ -81,6 +81,27 @@ class DeadLetterStoreTest {
     }
 
     @Test
+    void listsTheSequencesOfOldAndOfDroppedRowsByGroup() {
+        letters.add(poison("orders", 1, "billing", "boom", NOON));
+        letters.add(poison("orders", 1, "mail", "boom", NOON));
+        letters.add(poison("orders", 2, "billing", "boom", NOON.plusSeconds(60)));
+        letters.add(refusal("orders", "invalid", NOON));
+
+        assertThat(letters.sequences(DeadLetterChoice.ALL, NOON.plusSeconds(1)))
+                .map(each -> each.group() + each.sequences())
+                .containsExactlyInAnyOrder("billing[1]", "mail[1]");
+
+        letters.drop(DeadLetterChoice.ofStation("orders"), 7);
+
+        assertThat(letters.sequences(DeadLetterChoice.ALL, DeadLetterSequences.ANY_TIME))
+                .isEmpty();
+        assertThat(letters.sequencesOfDrop(8)).isEmpty();
+        assertThat(letters.sequencesOfDrop(7))
+                .map(each -> each.group() + each.sequences().stream().sorted().toList())
+                .containsExactlyInAnyOrder("billing[1, 2]", "mail[1]");
+    }
+
+    @Test
     void aRowComesBackWholeWithHeadersInOrder() {
         Map<String, List<String>> headers = new LinkedHashMap<>();
         headers.put("z", List.of("1", "2", "1"));

@@ -3,6 +3,7 @@ package dev.stationmaster.metadata.memory;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetter.Delivery;
 import dev.stationmaster.metadata.DeadLetterChoice;
+import dev.stationmaster.metadata.DeadLetterSequences;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.DeadLetterStore.Cause;
 import dev.stationmaster.metadata.NewDeadLetter;
@@ -290,6 +291,14 @@ final class MemoryDeadLetterStore implements DeadLetterStore {
             }
             return goes;
         });
+    }
+
+    @Override
+    public synchronized List<DeadLetterSequences> sequencesOfDrop(long drop) {
+        return DeadLetterSequences.of(dropped.values().stream()
+                .filter(one -> one.by() == drop)
+                .map(Dropped::letter)
+                .toList());
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.stationmaster.metadata.postgres;
 
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterChoice;
+import dev.stationmaster.metadata.DeadLetterSequences;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.DeadLetterStore.Cause;
 import dev.stationmaster.metadata.NewDeadLetter;
@@ -472,6 +473,36 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
                         which)
                 .bind("drop", drop)
                 .execute());
+    }
+
+    @Override
+    public List<DeadLetterSequences> sequences(DeadLetterChoice which, Instant limit) {
+        return database.read(handle ->
+                sequences(bind(handle.createQuery(selectSequences(where(which) + " and d.last_at < :limit")), which)
+                        .bind("limit", limit)));
+    }
+
+    @Override
+    public List<DeadLetterSequences> sequencesOfDrop(long drop) {
+        return database.read(handle -> sequences(
+                handle.createQuery(selectSequences(" where d.dropped_at is not null and d.dropped_by = :drop"))
+                        .bind("drop", drop)));
+    }
+
+    private static String selectSequences(String where) {
+        return "select station, stream_id, group_name, array_agg(sequence) as sequences from ("
+                + "select d.station, d.stream_id, d.sequence, g.group_name"
+                + " from dead_letters d join dead_letter_groups g on g.dead_letter_id = d.id" + where
+                + " order by d.id desc limit " + DeadLetterSequences.MAX
+                + ") found group by station, stream_id, group_name";
+    }
+
+    private static List<DeadLetterSequences> sequences(Query query) {
+        return query.map((row, _) -> new DeadLetterSequences(
+                        row.getString("station"), row.getLong("stream_id"), row.getString("group_name"), List.of((Long
+                                        [])
+                                row.getArray("sequences").getArray())))
+                .list();
     }
 
     @Override

@@ -8,8 +8,24 @@ import org.jspecify.annotations.Nullable;
 /// @param at sequence of the next message, milliseconds since 1970, or how many messages back
 /// @param place [Reply#place()] of the reset that is taken back; for [To#PLACE] alone
 /// @param dryRun whether to say only what it would do
-public record ConsumerReset(String consumer, To to, long at, byte @Nullable [] place, boolean dryRun) {
+/// @param skipsUnsettled whether a move backward skips the unsettled messages before its target; null for false
+public record ConsumerReset(
+        String consumer,
+        To to,
+        long at,
+        byte @Nullable [] place,
+        boolean dryRun,
+        @Nullable Boolean skipsUnsettled) {
     public static final String SUBJECTS = "$SM.API.CONSUMER.RESET.";
+
+    public ConsumerReset(String consumer, To to, long at, byte @Nullable [] place, boolean dryRun) {
+        this(consumer, to, at, place, dryRun, null);
+    }
+
+    /// A dry run whose [Reply#skipped] is the consumer's backlog before a sequence.
+    public static ConsumerReset countingBacklogBefore(String consumer, long sequence) {
+        return new ConsumerReset(consumer, To.SEQUENCE, sequence, null, true, true);
+    }
 
     public enum To {
         /// The oldest message.

@@ -1,7 +1,6 @@
 package dev.stationmaster.engine.backup;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
-import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerState;
 import dev.stationmaster.engine.consumer.PriorityGroups;
 import dev.stationmaster.engine.error.JetStreamError;
@@ -174,9 +173,7 @@ final class PartitionLoader {
         if (isReplicaCountInvalid(state.config().replicas())) {
             state.update(state.config().withReplicas(0));
         }
-        if (!features.allows(ConsumerLedger.FEATURE_LEVEL)) {
-            state.setLedger(null);
-        }
+        state.limitTo(features.current());
         PartitionCommand restore = new PartitionCommand.RestoreConsumer(stream.id(), state.toBytes());
         Outcome outcome = propose(restore);
         if (outcome.equals(new Outcome.Refused(JetStreamErrors.CONSUMER_NAME_ALREADY_IN_USE))) {

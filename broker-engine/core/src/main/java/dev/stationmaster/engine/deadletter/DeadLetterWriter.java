@@ -1,10 +1,12 @@
 package dev.stationmaster.engine.deadletter;
 
+import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.contract.RejectionHeaders;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.delivery.DeadLetterSink;
 import dev.stationmaster.engine.delivery.FailedDelivery;
 import dev.stationmaster.engine.group.GroupScope;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.Message;
@@ -134,6 +136,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                 letter.message(),
                 instant(letter.groupTimeNanos()));
         if (row == null) {
+            recordDiscarded(context, partition, letter);
             tellDone(context, new long[] {letter.outboxId()});
         } else if (taken.putIfAbsent(new Key(context, letter.outboxId()), row) == null) {
             NewDeadLetter whole = unwritten.size() < TRAILS_MAX
@@ -142,6 +145,19 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
             unwritten.add(letter(whole, letter.message(), letter.consumer(), context, letter.outboxId()));
         }
         return true;
+    }
+
+    private static void recordDiscarded(GroupScope context, PartitionView partition, DeadLetter letter) {
+        if (context.features().allows(Disposition.FEATURE_LEVEL)) {
+            long sequence = letter.message().sequence();
+            context.proposeUnflushed(
+                    new PartitionCommand.ResolveDeadLetters(
+                            partition.streamId(),
+                            letter.consumer(),
+                            Disposition.DISCARDED,
+                            List.of(new ConsumerProgress.Range(sequence, sequence))),
+                    _ -> {});
+        }
     }
 
     @Override
@@ -425,6 +441,9 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
         }
         boolean schema = letter.row().kind() == dev.stationmaster.metadata.DeadLetter.Kind.SCHEMA;
         List<Header> headers = headersOfCopy(letter.headers());
+        headers.replaceAll(header -> List.of("station", "type").contains(header.name())
+                ? new Header("original-" + header.name(), header.value())
+                : header);
         headers.add(new Header("station", source.name()));
         headers.add(new Header("type", schema ? "failed_schema" : "unacked"));
         headers.add(new Header(MESSAGE_ID, letter.copyId()));
@@ -449,11 +468,11 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
         return headers;
     }
 
-    /// A copy that failed again goes no further, so that two stations can not send each other copies for ever.
+    /// A copy that failed again goes no further, so that two stations can not send each other copies for ever. Its
+    /// message ID marks it, because an application may use the names of the other headers.
     private static boolean isCopy(byte[] headers) {
-        return headers.length > 0
-                && HeaderBlock.value(headers, "station") != null
-                && HeaderBlock.value(headers, "type") != null;
+        String id = headers.length == 0 ? null : HeaderBlock.value(headers, MESSAGE_ID);
+        return id != null && id.startsWith(RESENT + "_");
     }
 
     private void settle(List<Letter> letters) {

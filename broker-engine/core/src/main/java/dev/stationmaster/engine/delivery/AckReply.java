@@ -2,13 +2,19 @@ package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.jsapi.ApiRefusal;
 import dev.stationmaster.engine.jsapi.RequestBody;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.time.GoDuration;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /// What a client says about a delivery, in the payload it publishes to the delivery's reply subject. Immutable.
 sealed interface AckReply {
-    record Ack() implements AckReply {}
+    /// @param disposition other than acknowledged only from a node's own protocol servers
+    record Ack(Disposition disposition) implements AckReply {
+        Ack() {
+            this(Disposition.ACKNOWLEDGED);
+        }
+    }
 
     /// @param delayNanos 0: deliver again at once
     record Nak(long delayNanos) implements AckReply {}
@@ -36,6 +42,12 @@ sealed interface AckReply {
         }
         if (payload.length == 4 && payload[0] == '+' && payload[1] == 'A') {
             return is(payload, "+ACK") ? ACK : new Unknown();
+        }
+        if (startsWith(payload, "+ACK ")) {
+            return Disposition.ofLabel(rest(payload, 5))
+                    .filter(stated -> stated == Disposition.FORWARDED || stated == Disposition.EXPIRED)
+                    .<AckReply>map(Ack::new)
+                    .orElseGet(Unknown::new);
         }
         if (startsWith(payload, "-NAK")) {
             return is(payload, "-NAK unused") ? new Release() : new Nak(delay(rest(payload, 4)));

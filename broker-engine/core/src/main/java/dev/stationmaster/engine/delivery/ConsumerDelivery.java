@@ -11,6 +11,7 @@ import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.DeliveryPolicy;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.message.OrderKey;
@@ -29,8 +30,10 @@ import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// The leader's active side of one consumer: what it delivers next, what clients say about it, and its one timer.
@@ -77,6 +80,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     private long ackSampledTicks;
     private long lastDeliveredTicks;
     private long lastAckedTicks;
+    private final long openedTicks;
     private GroupScope.@Nullable Timer timer;
     private long timerTicks = Long.MAX_VALUE;
     private long lastActiveTicks;
@@ -104,7 +108,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         this.order = new SequenceOrder(this, backlog);
         this.createdNanos = opening.createdNanos();
         this.ackPrefix = AckSubject.prefix(partition.config().name(), config.name());
-        this.lastActiveTicks = context.ticker();
+        this.openedTicks = context.ticker();
+        this.lastActiveTicks = openedTicks;
         this.ackLatencyNanos = context.metrics().recorder(NodeMeter.ACK_LATENCY);
         this.ackSampledTicks = lastActiveTicks - ACK_SAMPLE_INTERVAL_NANOS;
         this.samplePercent = Advisories.samplePercent(config.sampleFrequency());
@@ -470,14 +475,18 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         Reader reader = readers.of(from);
         switch (reply) {
             case AckReply.Ack _, AckReply.AckAndNext _ -> {
-                if (entry != null) {
+                Disposition disposition =
+                        reply instanceof AckReply.Ack(Disposition stated) ? stated : Disposition.ACKNOWLEDGED;
+                if (entry != null && disposition != Disposition.ACKNOWLEDGED) {
+                    note(Kind.GIVEN_UP, reader, sequence, entry.deliveries, lastActiveTicks);
+                } else if (entry != null) {
                     long taken = lastActiveTicks - entry.sentTicks;
                     reader.acked(lastActiveTicks, taken);
                     maybeRecordAckLatency(taken);
                     sample(subject, message.subject(), taken);
                     note(Kind.ACKED, reader, sequence, entry.deliveries, lastActiveTicks);
                 }
-                known = settle(subject, message.subject());
+                known = settle(subject, message.subject(), disposition);
             }
             case AckReply.Nak(long delay) -> {
                 if (entry != null) {
@@ -530,7 +539,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     }
 
     /// @return false when the answer means nothing here, and nobody must hear that it counted
-    private boolean settle(AckSubject subject, String ackSubject) {
+    private boolean settle(AckSubject subject, String ackSubject, Disposition disposition) {
         long sequence = subject.sequence();
         int settled = 0;
         if (isKnown(sequence)) {
@@ -546,6 +555,9 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             return false;
         }
         if (settled > 0) {
+            if (config.ackPolicy() == AckPolicy.EXPLICIT) {
+                recorder.setDisposition(sequence, disposition);
+            }
             ackedCount += settled;
             lastAckedTicks = lastActiveTicks;
             if (config.direct()) {
@@ -583,14 +595,15 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     private boolean giveUp(AckSubject subject, Message message, String reason) {
         long sequence = subject.sequence();
         if (config.ackPolicy() != AckPolicy.EXPLICIT || !stream.keepsGivenUp()) {
-            return settle(subject, message.subject());
+            return settle(subject, message.subject(), Disposition.DISCARDED);
         }
         if (!isKnown(sequence)) {
             // An earlier leader delivered it: it comes again, and becomes a dead letter when it is given up then.
             return false;
         }
         if (partition.config().keepsDeadLetters()) {
-            return state.giveUp(sequence, reason.isEmpty() ? NO_REASON : reason) || settle(subject, message.subject());
+            return state.giveUp(sequence, reason.isEmpty() ? NO_REASON : reason)
+                    || settle(subject, message.subject(), Disposition.DISCARDED);
         }
         if (message.hasReply() || !reason.isEmpty()) {
             state.giveUp(sequence, reason);
@@ -640,6 +653,19 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         boolean known = state.giveUp(sequence, reason);
         recorder.changed();
         return known;
+    }
+
+    /// These messages were copied to an offline session's backlog, so they are not delivered any more.
+    public final void onSaved(List<Long> sequences) {
+        for (long sequence : sequences) {
+            boolean isAhead = !isKnown(sequence) && partition.has(sequence);
+            if ((isAhead ? state.settleAhead(sequence) : state.settle(sequence)) > 0) {
+                recorder.setDisposition(sequence, Disposition.SAVED);
+            }
+        }
+        cursor.invalidate();
+        backlog.passSettledAhead();
+        recorder.changed();
     }
 
     /// A dead letter of this consumer found no room in the group's outbox.
@@ -753,6 +779,11 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return Math.min(state.ackFloorStream(), backlog.oldestPassedOver() - 1);
     }
 
+    /// Whether a message of the replicated backlog has been delivered.
+    public final boolean isInFlight(long sequence) {
+        return state.isUnsettled(sequence) || state.isSettledAhead(sequence) || isSettled(sequence);
+    }
+
     /// Whether the message was delivered and will not be delivered again.
     public boolean isSettled(long sequence) {
         return sequence <= state.deliveredStream()
@@ -785,6 +816,16 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
 
     public final long ackedCount() {
         return ackedCount;
+    }
+
+    /// Since the last pull or ack. What came before this leader opened the consumer is unknown, so that counts as use.
+    public final long unusedNanos() {
+        long now = context.ticker();
+        return readers().stream()
+                .flatMapToLong(reader -> LongStream.of(reader.lastPull(), reader.lastAck()))
+                .filter(ticks -> ticks != 0)
+                .map(ticks -> now - ticks)
+                .reduce(now - openedTicks, Math::min);
     }
 
     /// 0 when this leader has delivered nothing.

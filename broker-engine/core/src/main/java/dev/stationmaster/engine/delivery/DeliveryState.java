@@ -639,6 +639,7 @@ public final class DeliveryState {
             }
         }
         refused.exhausted().forEach(one -> draft.exhausted(one.sequence(), one.deliveries(), one.reason()));
+        refused.dispositions().forEach(one -> draft.disposed(one.first(), one.last(), one.disposition()));
         refused.counts().forEach(count -> restate(count.sequence()));
         refused.delayed().forEach(delay -> restate(delay.sequence()));
     }

@@ -5,6 +5,8 @@ import dev.stationmaster.engine.consumer.ConsumerProgress.Count;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Delay;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Exhausted;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Range;
+import dev.stationmaster.engine.consumer.DispositionRanges;
+import dev.stationmaster.engine.message.Disposition;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,12 +21,13 @@ final class ProgressDraft {
     /// What reasons may add to one record, which has to fit into an entry.
     private static final int REASONS_CHARACTERS_MAX = 100_000;
 
-    /// Of each list in one record. With the reasons, a record stays below 600 KB.
+    /// Of each list in one record. With the reasons, a record stays below 650 KB.
     private static final int ITEMS_MAX = 4_096;
 
     private final TreeMap<Long, Count> counts = new TreeMap<>();
     private final TreeMap<Long, Delay> delays = new TreeMap<>();
     private final TreeMap<Long, Exhausted> exhausted = new TreeMap<>();
+    private final DispositionRanges dispositions = new DispositionRanges();
     private long[] settled = new long[64];
     private int settledCount;
     private boolean delivered;
@@ -47,6 +50,11 @@ final class ProgressDraft {
         }
         settled[settledCount++] = sequence;
         forget(sequence);
+    }
+
+    /// Settles messages other than by an acknowledgement; both ends belong to the range.
+    void disposed(long first, long last, Disposition disposition) {
+        dispositions.put(first, last, disposition);
     }
 
     /// @param deliveries so far; the delay belongs to the last of them, whatever other records say
@@ -74,7 +82,7 @@ final class ProgressDraft {
 
     /// Number of things that must reach the replicas soon.
     int urgent() {
-        return settledCount + exhausted.size() + delays.size();
+        return settledCount + dispositions.size() + exhausted.size() + delays.size();
     }
 
     boolean isEmpty() {
@@ -84,8 +92,13 @@ final class ProgressDraft {
     /// The next record. What does not fit into it stays in the draft.
     ConsumerProgress take(long deliveredStreamSequence, long deliveredConsumerSequence) {
         List<Exhausted> takenExhausted = takeExhausted();
+        List<DispositionRanges.Entry> takenDispositions = new ArrayList<>(0);
+        while (!dispositions.isEmpty() && takenDispositions.size() < ITEMS_MAX) {
+            takenDispositions.add(dispositions.removeFirst());
+        }
         // With ack policy "all" a range settles everything below it, so dead letters must be applied first.
-        List<Range> ranges = exhausted.isEmpty() ? takeRanges() : List.of();
+        // So must dispositions, whose messages the ranges would count as acknowledged.
+        List<Range> ranges = exhausted.isEmpty() && dispositions.isEmpty() ? takeRanges() : List.of();
         // A delay counts only in the same record as its delivery count, so both lists end at the same sequence.
         long end = Math.min(firstBeyondLimit(counts), firstBeyondLimit(delays));
         delivered = false;
@@ -95,7 +108,8 @@ final class ProgressDraft {
                 ranges,
                 takeBelow(counts, end),
                 takeBelow(delays, end),
-                takenExhausted);
+                takenExhausted,
+                takenDispositions);
     }
 
     private List<Exhausted> takeExhausted() {

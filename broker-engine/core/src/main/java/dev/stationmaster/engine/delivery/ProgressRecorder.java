@@ -2,6 +2,7 @@ package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.group.GroupScope;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.OutcomeHandler;
@@ -67,6 +68,13 @@ final class ProgressRecorder {
     /// The draft that the consumer's [DeliveryState] writes into.
     ProgressDraft draft() {
         return draft;
+    }
+
+    /// Records why a message was settled just now. Below the feature level, it counts as acknowledged.
+    void setDisposition(long sequence, Disposition disposition) {
+        if (disposition != Disposition.ACKNOWLEDGED && context.features().allows(Disposition.FEATURE_LEVEL)) {
+            draft.disposed(sequence, sequence, disposition);
+        }
     }
 
     void follow(DeliveryState followed) {

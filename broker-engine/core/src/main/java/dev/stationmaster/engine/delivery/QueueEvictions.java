@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.jsapi.QueueRequest;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.message.QueuePolicy.EvictionReason;
 import dev.stationmaster.engine.partition.StoredMessage;
@@ -126,6 +127,7 @@ final class QueueEvictions {
             case AckReply.Ack _ -> {
                 window = Math.min(IN_FLIGHT_MAX, window + 1);
                 queue.recorder.draft().settled(sequence);
+                queue.recorder.setDisposition(sequence, Disposition.FORWARDED);
             }
             case AckReply.Terminate(String reason) -> queue.recorder.draft().exhausted(sequence, 1, reason);
             default -> retry(sequence, sent.reason(), nowTicks);

@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.jsapi;
 
-import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerState;
 import dev.stationmaster.engine.consumer.PriorityGroups;
 import dev.stationmaster.engine.error.JetStreamError;
@@ -141,8 +140,7 @@ public final class StreamRestorer {
             if (ConsumerState.hasPriorityGroups(consumer) && !features.allows(PriorityGroups.FEATURE_LEVEL)) {
                 throw new Failure(features.refusal(PriorityGroups.FEATURE, PriorityGroups.FEATURE_LEVEL));
             }
-            byte[] image =
-                    features.allows(ConsumerLedger.FEATURE_LEVEL) ? consumer : ConsumerState.withoutLedger(consumer);
+            byte[] image = ConsumerState.limitTo(features.current(), consumer);
             propose(stream, new PartitionCommand.RestoreConsumer(stream.id(), image));
         }
         putMessages(stream, archive);

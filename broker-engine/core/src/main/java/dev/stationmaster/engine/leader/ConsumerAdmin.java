@@ -8,6 +8,8 @@ import dev.stationmaster.engine.contract.ConsumerPause;
 import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.contract.DeliveryEvents;
+import dev.stationmaster.engine.contract.DispositionQuery;
+import dev.stationmaster.engine.contract.DispositionUpdate;
 import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.DeliveryState;
 import dev.stationmaster.engine.delivery.Reader;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -55,6 +58,29 @@ final class ConsumerAdmin {
             pause(message);
         } else if (subject.startsWith(DeliveryEvents.SUBJECTS)) {
             answer(message, events(message));
+        } else if (subject.startsWith(DispositionQuery.SUBJECTS)) {
+            answer(message, dispositions(message));
+        } else if (subject.startsWith(DispositionUpdate.SUBJECTS)) {
+            updateDispositions(message);
+        }
+    }
+
+    private DispositionQuery.Reply dispositions(Message message) {
+        StreamDelivery stream = stream(message, DispositionQuery.SUBJECTS);
+        Optional<DispositionQuery> query = read(message, DispositionQuery.class);
+        return stream == null || query.isEmpty()
+                ? DispositionQuery.Reply.without(missing(stream, query))
+                : DispositionCalls.query(stream, query.get());
+    }
+
+    private void updateDispositions(Message message) {
+        StreamDelivery stream = stream(message, DispositionUpdate.SUBJECTS);
+        Optional<DispositionUpdate> update = read(message, DispositionUpdate.class);
+        if (stream == null || update.isEmpty()) {
+            answer(message, new DispositionUpdate.Reply(missing(stream, update)));
+        } else {
+            DispositionCalls.update(
+                    stream, update.get(), result -> answer(message, new DispositionUpdate.Reply(result)));
         }
     }
 
@@ -124,8 +150,10 @@ final class ConsumerAdmin {
                 held.merge(reader, 1, Integer::sum);
             }
             if (inHand.size() < ConsumerDetails.IN_HAND_MAX) {
-                inHand.add(new ConsumerDetails.InHand(
-                        sequence, readers.indexOf(reader), deliveries, (sentTicks + offset) / MILLI, waits));
+                // An earlier leader's delivery has no reader.
+                int index = reader == null ? -1 : readers.indexOf(reader);
+                inHand.add(
+                        new ConsumerDetails.InHand(sequence, index, deliveries, (sentTicks + offset) / MILLI, waits));
             }
         });
         return new ConsumerDetails.Reply(
@@ -169,10 +197,14 @@ final class ConsumerAdmin {
             ConsumerPosition to = position(consumer, request.get());
             if (!consumer.isReplicated() || consumer.config().deliverPolicy() == DeliverPolicy.LAST_PER_SUBJECT) {
                 answer(message, ConsumerReset.Reply.without(ConsumerResult.INVALID));
-            } else if (request.get().dryRun()) {
-                answer(message, reply(consumer, to));
+                return;
+            }
+            boolean keepsUnsettled = isBackward(consumer, request.get(), to);
+            ConsumerReset.Reply preview = reply(consumer, keepsUnsettled ? keeping(unsettled(consumer), to) : to);
+            if (request.get().dryRun()) {
+                answer(message, preview);
             } else {
-                move(stream, consumer, to, message);
+                move(stream, consumer, to, keepsUnsettled, preview, message);
             }
         } catch (IllegalArgumentException _) {
             answer(message, ConsumerReset.Reply.without(ConsumerResult.INVALID));
@@ -191,10 +223,19 @@ final class ConsumerAdmin {
                 : request.isEmpty() ? ConsumerResult.INVALID : ConsumerResult.UNKNOWN_CONSUMER;
     }
 
-    private void move(StreamDelivery stream, ConsumerDelivery consumer, ConsumerPosition to, Message message) {
-        ConsumerReset.Reply done = reply(consumer, to);
-        ConsumerControl.reset(stream, consumer, () -> to, outcome -> {
-            if (outcome instanceof Outcome.Done(byte[] before)) {
+    private void move(
+            StreamDelivery stream,
+            ConsumerDelivery consumer,
+            ConsumerPosition to,
+            boolean keepsUnsettled,
+            ConsumerReset.Reply done,
+            Message message) {
+        Supplier<ConsumerPosition> target = () -> keepsUnsettled ? keeping(replicatedPending(consumer), to) : to;
+        ConsumerControl.reset(stream, consumer, target, outcome -> {
+            if (outcome instanceof Outcome.Done(byte[] former)) {
+                byte[] before = keepsUnsettled
+                        ? undoOfKeeping(ConsumerPosition.of(former)).toBytes()
+                        : former;
                 answer(
                         message,
                         new ConsumerReset.Reply(
@@ -203,6 +244,15 @@ final class ConsumerAdmin {
                 answer(message, ConsumerReset.Reply.without(ConsumerResult.FAILED));
             }
         });
+    }
+
+    /// The kept messages can be settled before an undo, which must not offer them again.
+    private static ConsumerPosition undoOfKeeping(ConsumerPosition before) {
+        long oldest = before.unsettled().isEmpty()
+                ? Long.MAX_VALUE
+                : before.unsettled().first();
+        return new ConsumerPosition(
+                before.delivered(), before.unsettled(), Math.min(before.settledSince(), oldest - 1));
     }
 
     private static ConsumerPosition position(ConsumerDelivery consumer, ConsumerReset request) {
@@ -215,18 +265,40 @@ final class ConsumerAdmin {
             case END -> ConsumerPosition.after(last);
             case SEQUENCE -> ConsumerPosition.after(Math.clamp(request.at(), first, last + 1) - 1);
             case TIME -> ConsumerPosition.after(partition.sequenceAt(TimeUnit.MILLISECONDS.toNanos(request.at())) - 1);
-            case BACK -> keepingBlocked(consumer, ConsumerPosition.after(back(consumer, request.at())));
+            case BACK -> ConsumerPosition.after(back(consumer, request.at()));
             case PLACE -> ConsumerPosition.of(request.place() == null ? new byte[0] : request.place());
         };
     }
 
-    /// Going back must not skip the messages that wait behind their key.
-    private static ConsumerPosition keepingBlocked(ConsumerDelivery consumer, ConsumerPosition to) {
-        if (consumer.policy().orderBy().isEmpty()) {
-            return to;
-        }
+    /// Priorities, keys and retries leave unsettled messages far below the delivered mark. Going back keeps them.
+    private static boolean isBackward(ConsumerDelivery consumer, ConsumerReset request, ConsumerPosition to) {
+        return switch (request.to()) {
+            case BACK -> true;
+            // On a quiet partition, a time in the past can lie after the last message.
+            case TIME -> to.delivered() <= consumer.state().deliveredStream();
+            case START, SEQUENCE ->
+                to.delivered() < consumer.state().deliveredStream() && !Boolean.TRUE.equals(request.skipsUnsettled());
+            case END, PLACE -> false;
+        };
+    }
+
+    private static SequenceSet unsettled(ConsumerDelivery consumer) {
         SequenceSet unsettled = consumer.passedOverSequences();
         consumer.state().forEachPending((sequence, _, _, _) -> unsettled.add(sequence));
+        return unsettled;
+    }
+
+    /// Once all progress is replicated, this also has the messages on their way to a dead-letter exchange.
+    private static SequenceSet replicatedPending(ConsumerDelivery consumer) {
+        SequenceSet pending = new SequenceSet();
+        PartitionView.ConsumerView replicated = consumer.partition().consumer(consumer.name());
+        if (replicated != null) {
+            replicated.forEachPending((sequence, _) -> pending.add(sequence));
+        }
+        return pending;
+    }
+
+    private static ConsumerPosition keeping(SequenceSet unsettled, ConsumerPosition to) {
         unsettled.removeRange(to.delivered() + 1, Long.MAX_VALUE);
         return new ConsumerPosition(to.delivered(), unsettled, to.settledSince());
     }

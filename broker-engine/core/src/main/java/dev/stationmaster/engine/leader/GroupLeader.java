@@ -31,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,6 +79,7 @@ public final class GroupLeader implements LeaderSide {
 
     private boolean leading;
     private long droppedRequests;
+    private Consumer<Effect.BacklogDeleted> onBacklogDeleted = _ -> {};
 
     /// @param node id of this node
     /// @param serverName what the answers name as the leader
@@ -113,6 +115,12 @@ public final class GroupLeader implements LeaderSide {
         this.guards =
                 new StreamGuards(context, partition -> close(partition, CloseReason.LEADERSHIP_LOST), this::openAgain);
         this.calls = new LeaderApi(this, serverName, domain, cluster);
+    }
+
+    /// @param listener must not block
+    public GroupLeader reportingDeletedBacklogsTo(Consumer<Effect.BacklogDeleted> listener) {
+        onBacklogDeleted = listener;
+        return this;
     }
 
     GroupScope context() {
@@ -287,6 +295,8 @@ public final class GroupLeader implements LeaderSide {
         if (effect instanceof Effect.StreamDeleted) {
             guards.run(partition, () -> onDeleted(partition));
             guards.forget(partition);
+        } else if (effect instanceof Effect.BacklogDeleted backlog) {
+            onBacklogDeleted.accept(backlog);
         } else if (isEssential(effect) || (!guards.isClosed(partition) && !frozen.contains(partition.streamId()))) {
             guards.run(partition, () -> carryOutGuarded(effect));
         }
@@ -325,6 +335,7 @@ public final class GroupLeader implements LeaderSide {
             case Effect.ConsumerMoved(var _, String consumer) -> open(partition).reopen(consumer);
             case Effect.ConsumerDeleted(var _, String consumer) ->
                 open(partition).onConsumerDeleted(consumer);
+            case Effect.BacklogDeleted backlog -> onBacklogDeleted.accept(backlog);
             case Effect.DeadLettered letter -> bring(letter);
             case Effect.OutboxFull(var _, ExhaustedMessage message) -> {
                 ConsumerDelivery consumer = open(partition).consumer(message.consumer());

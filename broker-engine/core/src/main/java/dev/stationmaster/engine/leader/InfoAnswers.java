@@ -170,6 +170,7 @@ final class InfoAnswers {
         // Other consumers report exactly the fields of nats-server.
         if (desk.config().isKept()) {
             json.put("sm_num_returned", state.waitingAgain());
+            json.put("sm_unused_ns", desk.unusedNanos());
         }
         cluster(json, desk.context.group(), desk.config().replicas() != 1);
         if (desk instanceof PushDelivery push && push.isActive()) {

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.delivery.ConsumerDelivery;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.partition.PartitionView;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,5 +34,16 @@ final class LedgerStats {
                 .put("lastRemovedTs", NANOSECONDS.toMillis(ledger.lastRemovedNanos()))
                 .putObject("removed");
         ConsumerLedger.CAUSES.forEach(cause -> removed.put(cause.label(), ledger.removed(cause)));
+        if (ledger.dispositions() != null) {
+            figures.withObjectProperty("ledger")
+                    .putObject("dispositions")
+                    .put("forwarded", ledger.count(Disposition.FORWARDED))
+                    .put("discarded", ledger.count(Disposition.DISCARDED))
+                    .put("saved", ledger.count(Disposition.SAVED))
+                    .put("resent", ledger.count(Disposition.RESENT))
+                    .put("republished", ledger.count(Disposition.REPUBLISHED))
+                    .put("dropped", ledger.count(Disposition.DROPPED))
+                    .put("expired", ledger.count(Disposition.DEAD_LETTER_EXPIRED));
+        }
     }
 }

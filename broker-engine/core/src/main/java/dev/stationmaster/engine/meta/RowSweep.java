@@ -1,10 +1,13 @@
 package dev.stationmaster.engine.meta;
 
+import dev.stationmaster.metadata.DeadLetterSequences;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.RowRetention;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,14 +20,19 @@ public final class RowSweep {
 
     private final MetadataStores stores;
     private final Supplier<Instant> clock;
+    private final Consumer<List<DeadLetterSequences>> onExpired;
 
-    RowSweep(MetadataStores stores, Supplier<Instant> clock) {
+    RowSweep(MetadataStores stores, Supplier<Instant> clock, Consumer<List<DeadLetterSequences>> onExpired) {
+        this.onExpired = onExpired;
         this.stores = stores;
         this.clock = clock;
     }
 
-    public static LeaderDuty duty(MetadataStores stores, Supplier<Instant> clock) {
-        return new LeaderDuty("row sweep", Duration.ofSeconds(5), PAUSE, () -> new RowSweep(stores, clock)::sweep);
+    /// @param onExpired receives the dead letters that were deleted
+    public static LeaderDuty duty(
+            MetadataStores stores, Supplier<Instant> clock, Consumer<List<DeadLetterSequences>> onExpired) {
+        return new LeaderDuty(
+                "row sweep", Duration.ofSeconds(5), PAUSE, () -> new RowSweep(stores, clock, onExpired)::sweep);
     }
 
     void sweep() {
@@ -33,7 +41,10 @@ public final class RowSweep {
             if (!SweepDelay.tryBegin(stores.settings(), now)) {
                 return;
             }
-            int removed = RowRetention.of(stores.settings()).sweep(stores, now);
+            RowRetention retention = RowRetention.of(stores.settings());
+            List<DeadLetterSequences> expired = new DeadLetterExpiry(stores, retention.deadLetters(), now).report();
+            int removed = retention.sweep(stores, now);
+            onExpired.accept(expired);
             if (removed > 0) {
                 log.info("Deleted {} expired rows from the metadata database", removed);
             }

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.partition;
 
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.partition.Effect.BacklogDeleted.Cause;
 import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.Append;
@@ -22,6 +23,7 @@ import dev.stationmaster.engine.replication.PartitionCommand.Progress;
 import dev.stationmaster.engine.replication.PartitionCommand.PurgeStream;
 import dev.stationmaster.engine.replication.PartitionCommand.PutConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.ResetConsumer;
+import dev.stationmaster.engine.replication.PartitionCommand.ResolveDeadLetters;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreDone;
 import dev.stationmaster.engine.replication.PartitionCommand.ResumePublishing;
@@ -39,6 +41,7 @@ import dev.stationmaster.engine.stream.OriginCopy;
 import dev.stationmaster.engine.stream.StreamConfig;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
@@ -121,13 +124,15 @@ final class CommandApplier {
                     return outcome;
                 });
             case PutConsumer put -> putConsumer(put, groupTimeNanos);
-            case DeleteConsumer delete -> deleteConsumer(delete, groupTimeNanos);
+            case DeleteConsumer delete -> deleteConsumer(delete, Cause.GROUP_DELETED, groupTimeNanos);
             case DeleteMarkedConsumer delete ->
                 inStream(
                         delete.streamId(),
                         stream -> stream.partition().isMarked(delete.consumer(), delete.mark())
                                 ? deleteConsumer(
-                                        new DeleteConsumer(delete.streamId(), delete.consumer()), groupTimeNanos)
+                                        new DeleteConsumer(delete.streamId(), delete.consumer()),
+                                        Cause.LAST_MEMBER_LEFT,
+                                        groupTimeNanos)
                                 : new Outcome.Refused(JetStreamErrors.CONSUMER_NAME_ALREADY_IN_USE));
             case MoveConsumer move ->
                 inStream(move.streamId(), stream -> {
@@ -154,6 +159,11 @@ final class CommandApplier {
             case SkipMessages skip ->
                 moves.acceptsProgress(skip.streamId())
                         ? change(skip.streamId(), stream -> stream.partition().skipMessages(skip))
+                        : GroupMoves.MOVING;
+            case ResolveDeadLetters resolve ->
+                moves.acceptsProgress(resolve.streamId())
+                        ? change(
+                                resolve.streamId(), stream -> stream.partition().resolveDeadLetters(resolve))
                         : GroupMoves.MOVING;
             case Progress progress -> progress(progress, groupTimeNanos);
             case OutboxDone done -> {
@@ -260,6 +270,13 @@ final class CommandApplier {
     }
 
     private Outcome delete(long streamId) {
+        HostedStream served = streams.get(streamId);
+        if (served != null) {
+            served.partition()
+                    .consumers()
+                    .forEach(consumer -> effects.backlogOf(served.partition(), consumer.name(), Cause.STATION_DELETED)
+                            .ifPresent(effects::emit));
+        }
         HostedStream stream = streams.remove(streamId);
         moves.onDeleted(streamId);
         if (stream != null) {
@@ -278,11 +295,13 @@ final class CommandApplier {
         });
     }
 
-    private Outcome deleteConsumer(DeleteConsumer delete, long groupTimeNanos) {
+    private Outcome deleteConsumer(DeleteConsumer delete, Cause cause, long groupTimeNanos) {
         return inStream(delete.streamId(), stream -> {
+            Optional<Effect> backlog = effects.backlogOf(stream.partition(), delete.consumer(), cause);
             Outcome outcome = stream.partition().deleteConsumer(delete.consumer(), groupTimeNanos);
             if (outcome instanceof Outcome.Done) {
                 effects.emit(new Effect.ConsumerDeleted(stream.partition(), delete.consumer()));
+                backlog.ifPresent(effects::emit);
             }
             return outcome;
         });

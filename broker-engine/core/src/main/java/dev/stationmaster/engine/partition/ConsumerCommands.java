@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.partition;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.consumer.ConsumerState;
@@ -104,14 +105,15 @@ final class ConsumerCommands {
         ConsumerPosition within = new ConsumerPosition(
                 Math.clamp(to.delivered(), 0, stream.lastSequence()), to.unsettled(), to.settledSince());
         ConsumerEntry unmoved = ledgers.beforeReset(entry);
-        ConsumerPosition before = entry.state()
-                .moveTo(
-                        within,
-                        (from, through, action) ->
-                                reads.forEach(from, through, entry.config().selection(), action));
-        ledgers.afterReset(unmoved, entry);
+        ConsumerPosition before = entry.state().moveTo(within, candidates(entry));
+        ledgers.afterReset(unmoved, entry, candidates(entry));
         dropUnneeded();
         return new Outcome.Done(before.toBytes());
+    }
+
+    private ConsumerState.Candidates candidates(ConsumerEntry entry) {
+        return (from, through, action) ->
+                reads.forEach(from, through, entry.config().selection(), action);
     }
 
     Outcome reset(String name, long sequence) {
@@ -121,7 +123,7 @@ final class ConsumerCommands {
         }
         ConsumerState restarted =
                 ConsumerState.create(entry.config(), entry.createdNanos(), view.restart(entry.config(), sequence));
-        ledgers.afterReset(entry, consumers.add(restarted));
+        ledgers.afterReset(entry, consumers.add(restarted), candidates(entry));
         dropUnneeded();
         return Outcome.Done.EMPTY;
     }
@@ -144,12 +146,21 @@ final class ConsumerCommands {
 
     private void skip(ConsumerEntry entry, RemovalCause cause, long sequence) {
         if (backlogs.contains(entry, sequence)) {
+            ledgers.beforeSkip(entry, sequence, cause);
             entry.state().skip(sequence);
-            ledgers.onSkipped(entry, cause);
             if (stream.config().retention() != Retention.LIMITS) {
                 removeUnlessNeeded(sequence);
             }
         }
+    }
+
+    Outcome resolveDeadLetters(PartitionCommand.ResolveDeadLetters command) {
+        ConsumerEntry entry = consumers.find(command.consumer());
+        ConsumerLedger ledger = entry == null ? null : entry.ledger();
+        if (ledger != null) {
+            command.ranges().forEach(range -> ledger.resolveDeadLetters(range.first(), range.last(), command.end()));
+        }
+        return Outcome.Done.EMPTY;
     }
 
     void applyProgress(ConsumerEntry entry, ConsumerProgress progress, Predicate<ExhaustedMessage> letters) {
@@ -158,12 +169,12 @@ final class ConsumerCommands {
         entry.state()
                 .apply(
                         progress,
-                        (from, to, action) ->
-                                reads.forEach(from, to, entry.config().selection(), action),
+                        candidates(entry),
                         stream.lastSequence(),
                         gone -> tryDeadLetter(entry, gone, letters),
                         removes ? settled::add : _ -> {},
-                        stream.config().exhaustedCountsAsAcked());
+                        stream.config().exhaustedCountsAsAcked(),
+                        ledgers.timeNanos());
         settled.forEach(this::removeUnlessNeeded);
     }
 
@@ -171,12 +182,12 @@ final class ConsumerCommands {
             ConsumerEntry entry, ConsumerProgress.Exhausted gone, Predicate<ExhaustedMessage> letters) {
         StoredMessage message = view.loadUnlessLost(gone.sequence());
         if (message == null) {
-            ledgers.onLost(entry);
+            ledgers.beforeSkip(entry, gone.sequence(), RemovalCause.LOST);
             return true;
         }
         boolean accepted = letters.test(new ExhaustedMessage(entry.name(), gone.deliveries(), gone.reason(), message));
         if (accepted) {
-            ledgers.onDeadLettered(entry);
+            ledgers.onDeadLettered(entry, gone.sequence());
             DeliveryPolicy policy = entry.config().deliveryPolicy();
             if (policy.holdsKeys()) {
                 String key = policy.orderBy().orElseThrow().of(message.subject(), message.headers(), message.payload());

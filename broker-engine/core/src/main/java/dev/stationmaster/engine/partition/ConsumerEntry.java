@@ -3,6 +3,7 @@ package dev.stationmaster.engine.partition;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerState;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.partition.PartitionView.Pending;
 import dev.stationmaster.engine.sequence.SequenceSet;
@@ -121,6 +122,11 @@ final class ConsumerEntry implements ConsumerView {
     @Override
     public boolean needs(long sequence) {
         return state.needs(sequence);
+    }
+
+    @Override
+    public Disposition disposition(long sequence) {
+        return state.disposition(sequence);
     }
 
     @Override

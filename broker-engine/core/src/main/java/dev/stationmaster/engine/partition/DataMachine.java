@@ -7,6 +7,7 @@ import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.group.RollingHash;
 import dev.stationmaster.engine.image.Fields;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.BeginImport;
@@ -144,6 +145,7 @@ public final class DataMachine implements GroupMachine, Partitions {
         if (featureLevel >= ConsumerLedger.FEATURE_LEVEL) {
             streams.startLedgers();
         }
+        streams.setRecordsDispositions(featureLevel >= Disposition.FEATURE_LEVEL);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.partition;
 
+import dev.stationmaster.engine.consumer.ConsumerConfig;
+
 /// What apply leaves to the group's leader to do. Handed over after the entry's publishers were answered, in the
 /// order of what happened; an effect of a stream that is gone by then is left out. May be lost or repeated when
 /// leaders change.
@@ -40,6 +42,19 @@ public sealed interface Effect {
     record ConsumerMoved(PartitionView partition, String consumer) implements Effect {}
 
     record ConsumerDeleted(PartitionView partition, String consumer) implements Effect {}
+
+    /// A consumer was deleted, alone or with its stream, before it had settled its messages.
+    ///
+    /// @param isExact false if `messages` is an upper bound, because the stream could not be read
+    record BacklogDeleted(PartitionView partition, ConsumerConfig consumer, Cause cause, long messages, boolean isExact)
+            implements Effect {
+        public enum Cause {
+            /// By a request, or after its inactive threshold.
+            GROUP_DELETED,
+            LAST_MEMBER_LEFT,
+            STATION_DELETED
+        }
+    }
 
     /// A dead letter was put into the group's outbox, or was found there when this node became leader.
     record DeadLettered(PartitionView partition, LeaderSide.DeadLetter letter) implements Effect {}

@@ -1,9 +1,11 @@
 package dev.stationmaster.engine.partition;
 
+import dev.stationmaster.engine.consumer.ConsumerConfig;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Queues the effects of applied entries for the [LeaderSide]. A follower queues nothing. Not replicated; confined to
@@ -35,6 +37,35 @@ final class LeaderEffects {
         }
     }
 
+    /// Called before a consumer is deleted. It only reads, because followers do not count.
+    Optional<Effect> backlogOf(Partition partition, String name, Effect.BacklogDeleted.Cause cause) {
+        PartitionView.ConsumerView consumer = leading ? partition.consumer(name) : null;
+        if (consumer == null || isExpected(consumer.config(), cause)) {
+            return Optional.empty();
+        }
+        long messages = partition.lastSequence() - consumer.ackFloorStreamSequence();
+        boolean isExact = true;
+        try {
+            messages = partition.backlogThrough(name, partition.lastSequence());
+        } catch (RuntimeException _) {
+            // A damaged stream must remain deletable, and on all replicas alike.
+            isExact = false;
+        }
+        return messages <= 0
+                ? Optional.empty()
+                : Optional.of(new Effect.BacklogDeleted(partition, consumer.config(), cause, messages, isExact));
+    }
+
+    /// Temporary readers are not meant to read everything. MQTT copies its backlogs out of a station that is deleted,
+    /// and reports what it cannot keep.
+    private static boolean isExpected(ConsumerConfig consumer, Effect.BacklogDeleted.Cause cause) {
+        return !consumer.durable()
+                || consumer.metadata().containsKey(ConsumerConfig.TRANSIENT)
+                || consumer.name().startsWith("stationmaster-cli-")
+                || (cause == Effect.BacklogDeleted.Cause.STATION_DELETED
+                        && consumer.name().startsWith("mqtt-"));
+    }
+
     void onChanged(HostedStream stream) {
         if (leading) {
             changed.add(stream);
@@ -59,6 +90,7 @@ final class LeaderEffects {
         for (Effect effect : due) {
             if (effect instanceof Effect.StreamDeleted
                     || effect instanceof Effect.StreamSealed
+                    || effect instanceof Effect.BacklogDeleted
                     || streams.contains(effect.partition().streamId())) {
                 leaderSide.carryOut(effect);
             }

@@ -357,6 +357,10 @@ public final class Partition implements PartitionView {
         return change(() -> consumerCommands.skip(command.consumer(), command.cause(), command.ranges()));
     }
 
+    Outcome resolveDeadLetters(PartitionCommand.ResolveDeadLetters command) {
+        return change(() -> consumerCommands.resolveDeadLetters(command));
+    }
+
     /// Takes in what a consumer's leader did. Twice, or after a later record, it changes nothing. A consumer that is
     /// gone meanwhile is passed over.
     ///

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.partition;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerStart;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.DamagedRecordException;
@@ -241,6 +242,11 @@ public interface PartitionView {
 
         /// Whether the consumer has yet to settle this message, provided that its filter matches.
         boolean needs(long sequence);
+
+        /// What became of a message that is not in the backlog, provided that its filter matches.
+        default Disposition disposition(long sequence) {
+            return Disposition.NOT_RECORDED;
+        }
 
         /// The keys that wait for a dead letter, by the sequence of its message.
         SortedMap<Long, String> heldKeys();

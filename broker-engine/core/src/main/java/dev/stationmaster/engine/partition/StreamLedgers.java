@@ -3,7 +3,10 @@ package dev.stationmaster.engine.partition;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerState;
+import dev.stationmaster.engine.consumer.DispositionRecord;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.RemovalCause;
+import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.stream.RemovalObserver;
 import dev.stationmaster.engine.stream.StreamState;
 import dev.stationmaster.engine.stream.SubjectFilter;
@@ -22,6 +25,9 @@ final class StreamLedgers implements RemovalObserver {
     /// Group time of the entry that is being applied.
     private long timeNanos;
 
+    /// Whether consumers get a [DispositionRecord] in that entry. They keep it in any case.
+    private boolean recordsDispositions;
+
     StreamLedgers(StreamState stream, ConsumerTable consumers, Backlogs backlogs) {
         this.stream = stream;
         this.consumers = consumers;
@@ -30,6 +36,33 @@ final class StreamLedgers implements RemovalObserver {
 
     void setTime(long groupTimeNanos) {
         timeNanos = groupTimeNanos;
+    }
+
+    long timeNanos() {
+        return timeNanos;
+    }
+
+    void setRecordsDispositions(boolean records) {
+        recordsDispositions = records;
+        consumers.all().forEach(consumer -> maybeStartDispositions(consumer.state()));
+    }
+
+    private void maybeStartDispositions(ConsumerState consumer) {
+        ConsumerLedger ledger = consumer.ledger();
+        if (!recordsDispositions || ledger == null || ledger.dispositions() != null) {
+            return;
+        }
+        long delivered = consumer.deliveredStreamSequence();
+        boolean isUntouched = ledger.isSinceCreation() && ledger.finished() == 0;
+        DispositionRecord record = isUntouched
+                ? DispositionRecord.startingAt(consumer.startSequence())
+                : new DispositionRecord(Math.max(delivered, highest(consumer.settledAhead())) + 1);
+        record.onSelectionUnknown(consumer.initialThrough());
+        ledger.setDispositions(record);
+    }
+
+    private static long highest(SequenceSet sequences) {
+        return sequences.isEmpty() ? 0 : sequences.toList().getLast();
     }
 
     /// Starts to count, for the stream and each consumer that does not yet.
@@ -44,12 +77,14 @@ final class StreamLedgers implements RemovalObserver {
         if (stream.recordsRemovals()) {
             consumer.setLedger(ConsumerLedger.ofNewConsumer(consumer.createdNanos()));
         }
+        maybeStartDispositions(consumer);
     }
 
     void onRestored(ConsumerState consumer) {
         if (stream.recordsRemovals() && consumer.ledger() == null) {
             consumer.setLedger(ConsumerLedger.ofExistingConsumer(timeNanos));
         }
+        maybeStartDispositions(consumer);
     }
 
     @Override
@@ -62,6 +97,10 @@ final class StreamLedgers implements RemovalObserver {
                     : sequence > state.ackFloorStreamSequence() && state.isPending(sequence);
             if (isInBacklog) {
                 addRemoved(consumer, cause, 1);
+                // With the gap before the oldest message, so that a filter does not split the range.
+                boolean isOldest = sequence == stream.firstSequence() && sequence > state.deliveredStreamSequence();
+                long first = isOldest ? state.gapBefore(sequence) : sequence;
+                state.recordAbandoned(first, sequence, Disposition.REMOVED);
             }
         }
     }
@@ -70,7 +109,12 @@ final class StreamLedgers implements RemovalObserver {
     public void beforeRemovalThrough(long sequence, ToLongFunction<SubjectFilter> matching, RemovalCause cause) {
         for (ConsumerEntry consumer : consumers.all()) {
             if (consumer.ledger() != null && sequence > consumer.ackFloorStreamSequence()) {
-                addRemoved(consumer, cause, backlogs.countThrough(consumer, sequence, matching));
+                long messages = backlogs.countThrough(consumer, sequence, matching);
+                addRemoved(consumer, cause, messages);
+                if (messages > 0) {
+                    long first = consumer.state().gapBefore(stream.firstSequence());
+                    consumer.state().recordAbandoned(first, sequence, Disposition.REMOVED);
+                }
             }
         }
     }
@@ -84,15 +128,20 @@ final class StreamLedgers implements RemovalObserver {
         }
     }
 
-    void afterReset(ConsumerEntry before, ConsumerEntry after) {
+    void afterReset(ConsumerEntry before, ConsumerEntry after, ConsumerState.Candidates candidates) {
         if (before.ledger() != null) {
-            after.state().setLedger(before.ledger());
+            after.state().continueAfterReset(before.state(), candidates);
             addRemoved(after, RemovalCause.RESET, backlogs.skippedByReset(before, after));
         }
     }
 
     void beforeUpdate(ConsumerEntry consumer, ConsumerConfig next) {
-        if (consumer.ledger() != null && !consumer.config().selection().equals(next.selection())) {
+        ConsumerLedger ledger = consumer.ledger();
+        if (ledger != null && !consumer.config().selection().equals(next.selection())) {
+            DispositionRecord record = ledger.dispositions();
+            if (record != null) {
+                record.onSelectionUnknown(consumer.deliveredStreamSequence());
+            }
             addRemoved(
                     consumer,
                     RemovalCause.RESET,
@@ -100,19 +149,17 @@ final class StreamLedgers implements RemovalObserver {
         }
     }
 
-    void onDeadLettered(ConsumerEntry consumer) {
+    void onDeadLettered(ConsumerEntry consumer, long sequence) {
         ConsumerLedger ledger = consumer.ledger();
         if (ledger != null) {
-            ledger.addDeadLettered();
+            ledger.addDeadLettered(sequence);
         }
     }
 
-    void onSkipped(ConsumerEntry consumer, RemovalCause cause) {
+    /// Called while the message is still in the backlog.
+    void beforeSkip(ConsumerEntry consumer, long sequence, RemovalCause cause) {
         addRemoved(consumer, cause, 1);
-    }
-
-    void onLost(ConsumerEntry consumer) {
-        addRemoved(consumer, RemovalCause.LOST, 1);
+        consumer.state().recordAbandoned(sequence, sequence, Disposition.REMOVED);
     }
 
     /// Counts the lost messages that a move has left out. Their subjects are unknown, so filters do not apply.
@@ -123,7 +170,7 @@ final class StreamLedgers implements RemovalObserver {
             }
             for (ConsumerEntry consumer : consumers.all()) {
                 if (consumer.ledger() != null && consumer.state().needs(at)) {
-                    onLost(consumer);
+                    beforeSkip(consumer, at, RemovalCause.LOST);
                     consumer.state().onRemoved(at);
                 }
             }

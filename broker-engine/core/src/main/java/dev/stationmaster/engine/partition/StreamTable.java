@@ -41,6 +41,10 @@ final class StreamTable {
     /// Whether the log has shown the feature level of the ledgers. Set again by the first entry after a restore.
     private boolean keepsLedgers;
 
+    /// Whether the current entry shows the feature level of dispositions. It must not outlast that entry, because no
+    /// checkpoint has it.
+    private boolean recordsDispositions;
+
     /// Streams in the checkpoint that is being written.
     private List<Imaged> imaged = List.of();
 
@@ -101,6 +105,7 @@ final class StreamTable {
         if (keepsLedgers) {
             stream.partition().ledgers().start();
         }
+        stream.partition().ledgers().setRecordsDispositions(recordsDispositions);
     }
 
     @Nullable
@@ -123,6 +128,13 @@ final class StreamTable {
 
     void setEntryTime(long groupTimeNanos) {
         entryTimeNanos = groupTimeNanos;
+    }
+
+    void setRecordsDispositions(boolean records) {
+        if (records != recordsDispositions) {
+            recordsDispositions = records;
+            byName.values().forEach(stream -> stream.partition().ledgers().setRecordsDispositions(records));
+        }
     }
 
     /// Starts the ledgers of all streams, and of those that are served later.

@@ -103,7 +103,6 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
             all.consumers().ofGroup(station, group).stream()
                     .map(ConsumerMember::client)
                     .forEach(client -> all.consumers().remove(station, client.name(), client.connectionId()));
-            all.deadLetters().removeGroup(station, group);
         });
     }
 

@@ -279,7 +279,6 @@ final class ConsumerRequests {
                 .filter(member -> !isActive(member))
                 .map(ConsumerMember::client)
                 .forEach(client -> forget(stores, client));
-        stores.deadLetters().removeGroup(station, group);
         return true;
     }
 

@@ -11,6 +11,8 @@ import dev.stationmaster.engine.meta.PartitionNames;
 import dev.stationmaster.engine.worker.Worker;
 import dev.stationmaster.metadata.ConsumerMember;
 import dev.stationmaster.metadata.ConsumerStore;
+import dev.stationmaster.metadata.DeadLetterChoice;
+import dev.stationmaster.metadata.DeadLetterSequences;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.DeadLetterStore.Mark;
 import dev.stationmaster.metadata.MetadataException;
@@ -21,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +49,7 @@ public final class ResentAcks implements AutoCloseable {
     private final Access access;
     private final DeadLetterStore letters;
     private final ConsumerStore consumers;
+    private final Consumer<List<DeadLetterSequences>> onProcessed;
     private final RetryQueue<Ack> waiting = new RetryQueue<>("resent-acknowledged", BATCH_MAX, ack -> 1, this::settle);
 
     /// The members that most recently joined or left through this node. They can hold letters without having a row:
@@ -58,6 +62,16 @@ public final class ResentAcks implements AutoCloseable {
     }));
 
     public ResentAcks(Directory directory, DeadLetterStore letters, ConsumerStore consumers) {
+        this(directory, letters, consumers, _ -> {});
+    }
+
+    /// @param onProcessed receives the dead letters that are gone because they were acknowledged
+    public ResentAcks(
+            Directory directory,
+            DeadLetterStore letters,
+            ConsumerStore consumers,
+            Consumer<List<DeadLetterSequences>> onProcessed) {
+        this.onProcessed = onProcessed;
         this.access = new Access(directory);
         this.letters = letters;
         this.consumers = consumers;
@@ -98,7 +112,10 @@ public final class ResentAcks implements AutoCloseable {
 
     private List<Ack> settle(List<Ack> batch) {
         try {
-            letters.removeGroups(ofMembers(batch));
+            List<Mark> marks = ofMembers(batch);
+            List<DeadLetterSequences> processed = sequencesOf(marks);
+            letters.removeGroups(marks);
+            onProcessed.accept(processed);
             return List.of();
         } catch (MetadataException e) {
             LOG.warn(
@@ -107,6 +124,17 @@ public final class ResentAcks implements AutoCloseable {
                     e.getMessage());
             return batch;
         }
+    }
+
+    private List<DeadLetterSequences> sequencesOf(List<Mark> marks) {
+        List<DeadLetterSequences> found = new ArrayList<>();
+        marks.stream()
+                .collect(Collectors.groupingBy(Mark::group, Collectors.mapping(Mark::id, Collectors.toList())))
+                .forEach((group, ids) ->
+                        letters.sequences(DeadLetterChoice.ofIds(ids), DeadLetterSequences.ANY_TIME).stream()
+                                .filter(each -> each.group().equals(group))
+                                .forEach(found::add));
+        return found;
     }
 
     private List<Mark> ofMembers(List<Ack> batch) {

@@ -14,6 +14,7 @@ import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.metadata.Client;
 import dev.stationmaster.metadata.ClientType;
 import dev.stationmaster.metadata.ConsumerMember;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,7 +173,23 @@ public final class StationOperations {
                 : Optional.of(new GroupState(config, undelivered, unacknowledged, waiting, returned));
     }
 
-    /// Deletes the group with its members' rows and its dead letters. Does nothing if it does not exist.
+    /// Whether a member of any protocol waits for or holds a message, or has pulled or acknowledged within this time.
+    public boolean isConsumedWithin(StationRef station, String group, Duration time) {
+        for (RequestBody info : callAll(station, "CONSUMER.INFO.", "." + PartitionNames.internal(group))) {
+            if (!GroupDurables.isGone(GroupDurables.errorCode(info))) {
+                requireSuccess(info);
+                long unusedNanos = info.number("sm_unused_ns", -1);
+                if (info.number("num_waiting", 0) > 0
+                        || info.number("num_ack_pending", 0) > info.number("sm_num_returned", 0)
+                        || (unusedNanos >= 0 && Duration.ofNanos(unusedNanos).compareTo(time) < 0)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /// Deletes the group with its members' rows; its dead letters stay. Does nothing if it does not exist.
     public void deleteGroup(StationRef station, String group) {
         for (RequestBody response : callAll(station, "CONSUMER.DELETE.", "." + PartitionNames.internal(group))) {
             if (!GroupDurables.isGone(GroupDurables.errorCode(response))) {

@@ -1,6 +1,8 @@
 package dev.stationmaster.engine.stationclient;
 
 import dev.stationmaster.engine.jsapi.AckSubject;
+import dev.stationmaster.engine.message.Disposition;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,6 +67,16 @@ public final class Delivery {
     /// The ack is lost if the leader fails before recording it; the message is then delivered again.
     public void ack() {
         member.settle(this, Settlement.ACK, Settlement.ACK.payload(""));
+    }
+
+    /// As [#ack], for a message that was passed to a dead-letter exchange instead of being processed.
+    public void ackForwarded() {
+        ackAs(Disposition.FORWARDED);
+    }
+
+    void ackAs(Disposition disposition) {
+        String payload = member.recordsDispositions() ? "+ACK " + disposition.label() : "";
+        member.settle(this, Settlement.ACK, payload.getBytes(StandardCharsets.US_ASCII));
     }
 
     /// Has it delivered again, or after its last delivery made a dead letter. A resent dead letter stays one.

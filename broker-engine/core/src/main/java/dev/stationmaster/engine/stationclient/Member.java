@@ -3,6 +3,7 @@ package dev.stationmaster.engine.stationclient;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.StationRef;
@@ -440,7 +441,7 @@ public final class Member {
     private boolean deliver(Delivery delivery, StationMessage message) {
         credit.add(1, -1);
         if (delivery.resent == null && message.isExpired()) {
-            delivery.ack();
+            delivery.ackAs(Disposition.EXPIRED);
             return false;
         }
         handler.onDelivery(delivery, message);
@@ -452,6 +453,10 @@ public final class Member {
             unflushed.put(delivery.partition(), delivery.ackSubject);
             inbox.send(partition(delivery.partition()), delivery.ackSubject, 0, payload);
         }
+    }
+
+    boolean recordsDispositions() {
+        return client.hasFeatureLevel(Disposition.FEATURE_LEVEL);
     }
 
     void release(Delivery delivery) {

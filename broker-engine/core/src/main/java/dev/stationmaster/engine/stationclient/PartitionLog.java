@@ -1,9 +1,11 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.contract.DispositionUpdate;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
 import dev.stationmaster.engine.jsapi.ReadPage;
 import dev.stationmaster.engine.jsapi.ReadRequest;
 import dev.stationmaster.engine.jsapi.RequestBody;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.meta.PartitionNames;
 import dev.stationmaster.engine.meta.StationRef;
 import dev.stationmaster.engine.meta.StreamRef;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -77,6 +80,18 @@ public final class PartitionLog {
         return messages.stream()
                 .filter(message -> unsettled.contains(message.sequence()))
                 .toList();
+    }
+
+    /// Settles messages of an offline session's group that have been copied to its backlog. Below the feature level of
+    /// dispositions they stay in the group, whose ledger counts them as lost when they are removed.
+    public void settleSaved(String group, List<Long> sequences) {
+        if (services.hasFeatureLevel(Disposition.FEATURE_LEVEL)) {
+            new DispositionUpdate(PartitionNames.internal(group), Disposition.SAVED.label(), sequences)
+                    .split()
+                    .forEach(part -> request(
+                            DispositionUpdate.SUBJECTS + partition.name(),
+                            JsonMapper.shared().writeValueAsString(part)));
+        }
     }
 
     public Page read(long afterSequence, Collection<KeyFilter> filters) {

@@ -157,6 +157,11 @@ public final class StationAdministration {
         });
     }
 
+    /// See [StationOperations#isConsumedWithin].
+    public CompletableFuture<Boolean> isConsumedWithin(String stationName, String group, Duration time) {
+        return call(() -> operations.isConsumedWithin(readable(stationName), group, time));
+    }
+
     /// Does nothing if the group or its station does not exist.
     public CompletableFuture<Void> deleteGroup(String stationName, String group) {
         return run(() -> {

@@ -385,4 +385,8 @@ public final class StationClient {
     DeliveryPump pump() {
         return pump;
     }
+
+    boolean hasFeatureLevel(int level) {
+        return services.hasFeatureLevel(level);
+    }
 }

@@ -136,9 +136,9 @@ class CodecTest {
 
     @Test
     void anUnknownVersionIsRefused() {
-        assertThatThrownBy(() -> ConsumerProgressCodec.read(input(new byte[] {2, 0, 0})))
+        assertThatThrownBy(() -> ConsumerProgressCodec.read(input(new byte[] {3, 0, 0})))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("version 2");
+                .hasMessageContaining("version 3");
     }
 
     private static DataInputStream input(byte[] bytes) {

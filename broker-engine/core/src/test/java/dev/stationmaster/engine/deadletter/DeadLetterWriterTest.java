@@ -154,6 +154,28 @@ class DeadLetterWriterTest {
     }
 
     @Test
+    void anApplicationsStationAndTypeHeadersDoNotMarkACopy() {
+        station("orders", "dead");
+        writer.start();
+        List<Message> copies = new CopyOnWriteArrayList<>();
+        router.published = (message, _) -> {
+            copies.add(message);
+            router.deliver(message.reply(), Message.of(message.reply(), STORED.getBytes(StandardCharsets.UTF_8)));
+        };
+
+        fail("orders$1", 1, "station: berlin\r\ntype: express\r\n");
+        await().atMost(PATIENCE).until(() -> outbox.done.size() == 1);
+        byte[] headers = copies.getFirst().headers();
+        fail("orders$1", 2, "msg-id: " + HeaderBlock.value(headers, "msg-id") + "\r\n");
+        await().atMost(PATIENCE).until(() -> outbox.done.size() == 2);
+
+        assertThat(copies).hasSize(1);
+        assertThat(List.of("station", "type", "original-station", "original-type"))
+                .map(name -> HeaderBlock.value(headers, name))
+                .containsExactly("orders", "unacked", "berlin", "express");
+    }
+
+    @Test
     void thousandsAtOnceAreAllWritten() {
         station("orders", "");
         writer.start();

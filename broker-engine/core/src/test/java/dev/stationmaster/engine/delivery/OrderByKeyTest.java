@@ -331,9 +331,10 @@ class OrderByKeyTest {
         pull(100);
         assertThat(received()).containsExactly(1L, 5L);
 
+        assertThat(previewReset("SEQUENCE", 6).get("skipped").asLong()).isEqualTo(5);
         JsonNode toSequence = previewReset("SEQUENCE", 4);
-        assertThat(toSequence.get("skipped").asLong()).isEqualTo(3);
-        assertThat(toSequence.get("again").asLong()).isEqualTo(1);
+        assertThat(toSequence.get("skipped").asLong()).isZero();
+        assertThat(toSequence.get("again").asLong()).isEqualTo(2);
         assertThat(previewReset("BACK", 1).get("skipped").asLong()).isZero();
     }
 

@@ -11,6 +11,7 @@ import dev.stationmaster.engine.consumer.ConsumerState;
 import dev.stationmaster.engine.jsapi.ConsumerDraft;
 import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.Action;
 import dev.stationmaster.engine.replication.PartitionCommand.PutConsumer;
 import java.io.IOException;
@@ -66,7 +67,21 @@ class HeldKeysTest {
     }
 
     @Test
-    void aResetEndsTheHolds() {
+    void aResetKeepsAHoldUnlessItOffersItsMessageAgain() throws IOException {
+        partition.ledgers().setRecordsDispositions(true);
+
+        Outcome back = partition.moveConsumer("g", ConsumerPosition.after(1));
+        assertThat(heldKeys()).isEqualTo(Map.of(1L, "s.a"));
+
+        byte[] image = partition.archiveHead(true).consumers().getFirst();
+        partition.deleteConsumer("g", SECOND);
+        partition.restoreConsumer(image);
+        partition.moveConsumer("g", ConsumerPosition.of(((Outcome.Done) back).reply()));
+        assertThat(heldKeys()).isEqualTo(Map.of(1L, "s.a", 2L, "s.b"));
+    }
+
+    @Test
+    void belowTheLevelOfDispositionsAResetEndsTheHolds() {
         partition.moveConsumer("g", ConsumerPosition.after(0));
 
         assertThat(heldKeys()).isEmpty();
@@ -90,7 +105,7 @@ class HeldKeysTest {
                                 partition.consumers().iterator().next().state().toBytes()))
                 .isEqualTo(STORED);
         assertThat(ConsumerState.read(stored).heldKeys()).isEqualTo(Map.of(1L, "s.a", 2L, "s.b"));
-        assertThat(ConsumerState.withoutLedger(stored)[0]).isEqualTo((byte) 1);
+        assertThat(ConsumerState.limitTo(5, stored)[0]).isEqualTo((byte) 1);
     }
 
     private void configure(String key, String mode, Action action) {

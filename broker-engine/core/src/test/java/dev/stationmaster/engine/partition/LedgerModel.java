@@ -1,7 +1,9 @@
 package dev.stationmaster.engine.partition;
 
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.RemovalCause;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +14,14 @@ import java.util.TreeSet;
 final class LedgerModel {
     final TreeSet<Long> backlog = new TreeSet<>();
     final Map<RemovalCause, Long> removed = new EnumMap<>(RemovalCause.class);
+
+    /// The latest of each message that has left the backlog. One that is offered again and abandoned keeps its own.
+    final Map<Long, Disposition> dispositions = new HashMap<>();
+
+    /// A change of the filter, or a start with the last message of each subject, forgets the acknowledgements up to
+    /// here.
+    long forgottenThrough;
+
     List<String> filters;
     long offered;
     long acknowledged;
@@ -30,16 +40,25 @@ final class LedgerModel {
     }
 
     void acknowledge(long sequence) {
-        acknowledged += backlog.remove(sequence) ? 1 : 0;
+        acknowledged += settle(sequence, Disposition.ACKNOWLEDGED) ? 1 : 0;
+    }
+
+    boolean settle(long sequence, Disposition disposition) {
+        boolean wasInBacklog = backlog.remove(sequence);
+        if (wasInBacklog) {
+            dispositions.put(sequence, disposition);
+        }
+        return wasInBacklog;
     }
 
     void deadLetter(long sequence) {
-        deadLettered += backlog.remove(sequence) ? 1 : 0;
+        deadLettered += settle(sequence, Disposition.DEAD_LETTERED) ? 1 : 0;
     }
 
     void remove(long sequence, RemovalCause cause) {
         if (backlog.remove(sequence)) {
             removed.merge(cause, 1L, Long::sum);
+            dispositions.putIfAbsent(sequence, cause == RemovalCause.RESET ? Disposition.SKIPPED : Disposition.REMOVED);
         }
     }
 

@@ -10,6 +10,8 @@ import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Exhausted;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Range;
+import dev.stationmaster.engine.consumer.DispositionRanges;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.replication.Outcome;
@@ -134,6 +136,7 @@ class LedgerPropertyTest {
         private void apply(Consumer<Partition> command) {
             for (Partition replica : replicas) {
                 replica.ledgers().setTime(time);
+                replica.ledgers().setRecordsDispositions(true);
                 command.accept(replica);
                 replica.flushWrites();
             }
@@ -238,6 +241,7 @@ class LedgerPropertyTest {
                 return;
             }
             model.filters = filters;
+            model.forgottenThrough = Math.max(model.forgottenThrough, view.deliveredStreamSequence());
             TreeSet<Long> next = startingAt(view.deliveredStreamSequence() + 1, model, DeliverPolicy.ALL);
             view.settledAhead().forEach(next::remove);
             next.addAll(view.pending().keySet());
@@ -295,6 +299,7 @@ class LedgerPropertyTest {
             long delivered = Math.min(first().lastSequence(), view.deliveredStreamSequence() + random.nextInt(60));
             List<Range> settled = new ArrayList<>();
             List<Exhausted> exhausted = new ArrayList<>();
+            List<DispositionRanges.Entry> forwarded = new ArrayList<>();
             long reach = policy == AckPolicy.EXPLICIT ? delivered + 5 : delivered;
             for (long sequence : List.copyOf(model.backlog.headSet(reach, true))) {
                 int roll = random.nextInt(10);
@@ -305,13 +310,18 @@ class LedgerPropertyTest {
                 } else if (roll == 0 && sequence <= delivered) {
                     exhausted.add(new Exhausted(sequence, 3, ""));
                     model.deadLetter(sequence);
+                } else if (roll == 6 && policy == AckPolicy.EXPLICIT) {
+                    settled.add(new Range(sequence, sequence));
+                    forwarded.add(new DispositionRanges.Entry(sequence, sequence, Disposition.FORWARDED));
+                    model.settle(sequence, Disposition.FORWARDED);
                 } else if (roll < 6) {
                     settled.add(new Range(sequence, sequence));
                     List.copyOf(model.backlog.subSet(policy == AckPolicy.ALL ? 0 : sequence, sequence + 1))
                             .forEach(model::acknowledge);
                 }
             }
-            ConsumerProgress record = new ConsumerProgress(delivered, 0, settled, List.of(), List.of(), exhausted);
+            ConsumerProgress record =
+                    new ConsumerProgress(delivered, 0, settled, List.of(), List.of(), exhausted, forwarded);
             apply(replica -> Letters.apply(replica, name, record));
             apply(replica -> Letters.apply(replica, name, record));
         }
@@ -338,6 +348,7 @@ class LedgerPropertyTest {
                 }
                 assertThat(ledger.finished() + backlog).as("offered").isEqualTo(model.offered);
                 counted.addAll(model.removed.keySet());
+                compareDispositions(replica.consumer(name), model);
             });
             for (int i = 0; i < 10; i++) {
                 long sequence = i == 0 ? lastRemoved : 1 + random.nextLong(replica.lastSequence() + 1);
@@ -348,6 +359,24 @@ class LedgerPropertyTest {
                     reported.add(causes.get(sequence));
                 }
             }
+        }
+
+        /// A message is shown as acknowledged, forwarded or dead-lettered exactly if it was.
+        private void compareDispositions(PartitionView.ConsumerView consumer, LedgerModel model) {
+            Set<Disposition> settlements =
+                    EnumSet.of(Disposition.ACKNOWLEDGED, Disposition.FORWARDED, Disposition.DEAD_LETTERED);
+            model.forgottenThrough = Math.max(model.forgottenThrough, consumer.initialThrough());
+            messages.forEach((sequence, message) -> {
+                if (!model.wants(message.subject()) || model.backlog.contains(sequence)) {
+                    return;
+                }
+                Disposition expected = model.dispositions.get(sequence);
+                Disposition recorded = consumer.disposition(sequence);
+                boolean isForgotten = recorded == Disposition.NOT_RECORDED && sequence <= model.forgottenThrough;
+                if (!isForgotten && (settlements.contains(expected) || settlements.contains(recorded))) {
+                    assertThat(recorded).as("message %d", sequence).isEqualTo(expected);
+                }
+            });
         }
 
         /// From the first message to the next sequence.

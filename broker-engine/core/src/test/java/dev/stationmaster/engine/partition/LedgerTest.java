@@ -107,7 +107,7 @@ class LedgerTest {
         assertThat(ledger().isSinceCreation()).isTrue();
         assertThat(ledger().acknowledged()).isEqualTo(2);
 
-        byte[] older = ConsumerState.withoutLedger(image);
+        byte[] older = ConsumerState.limitTo(5, image);
         assertThat(older[0]).isEqualTo((byte) 1);
         partition.deleteConsumer("archive", SECOND);
         partition.restoreConsumer(older);

@@ -8,6 +8,8 @@ import dev.stationmaster.engine.contract.ConsumerPause;
 import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.contract.DeliveryEvents;
+import dev.stationmaster.engine.contract.DispositionQuery;
+import dev.stationmaster.engine.contract.DispositionUpdate;
 import dev.stationmaster.engine.contract.ScheduleList;
 import dev.stationmaster.engine.contract.ScheduleListRequest;
 import dev.stationmaster.engine.contract.ScheduleSendRequest;
@@ -37,6 +39,8 @@ public record LeaderFront(Router router, Directory directory, GroupClient groups
                 why -> ScheduleSendRequest.Reply.without(ScheduleSendRequest.Result.valueOf(why.name())));
         serve(ConsumerDetails.SUBJECTS, ConsumerDetails.Reply::without);
         serve(ConsumerBacklog.SUBJECTS, ConsumerBacklog.Reply::without);
+        serve(DispositionQuery.SUBJECTS, DispositionQuery.Reply::without);
+        serve(DispositionUpdate.SUBJECTS, DispositionUpdate.Reply::new);
         serve(ConsumerReset.SUBJECTS, ConsumerReset.Reply::without);
         serve(ConsumerPause.SUBJECTS, ConsumerPause.Reply::new);
         serve(DeliveryEvents.SUBJECTS, DeliveryEvents.Page::without);

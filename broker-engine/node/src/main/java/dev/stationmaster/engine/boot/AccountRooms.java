@@ -45,6 +45,7 @@ import dev.stationmaster.engine.nodeapi.FollowerReports;
 import dev.stationmaster.engine.nodeapi.GroupReport;
 import dev.stationmaster.engine.nodeapi.LocalUsage;
 import dev.stationmaster.engine.partition.DataMachine;
+import dev.stationmaster.engine.partition.Effect;
 import dev.stationmaster.engine.partition.Partitions;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.Outcome;
@@ -57,6 +58,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
@@ -96,6 +98,8 @@ final class AccountRooms implements AutoCloseable {
 
     /// Written once by [#serve], read by monitoring.
     private volatile @Nullable AccountStreams served;
+
+    private volatile Consumer<Effect.BacklogDeleted> deletedBacklogs = _ -> {};
 
     /// What the groups know of other nodes.
     ///
@@ -234,17 +238,23 @@ final class AccountRooms implements AutoCloseable {
 
     private GroupLeader leader(GroupScope group, Partitions streams) {
         return new GroupLeader(
-                group,
-                streams,
-                router,
-                office,
-                recordingBudget,
-                config.node(),
-                config.serverName(),
-                terms.domain(),
-                usage,
-                facts,
-                StreamLocator.of(directory::stream, (to, request) -> groups.request(to, request)));
+                        group,
+                        streams,
+                        router,
+                        office,
+                        recordingBudget,
+                        config.node(),
+                        config.serverName(),
+                        terms.domain(),
+                        usage,
+                        facts,
+                        StreamLocator.of(directory::stream, (to, request) -> groups.request(to, request)))
+                .reportingDeletedBacklogsTo(backlog -> deletedBacklogs.accept(backlog));
+    }
+
+    /// Without a call, they are not reported.
+    void reportDeletedBacklogsTo(Consumer<Effect.BacklogDeleted> listener) {
+        deletedBacklogs = listener;
     }
 
     /// One more thing that only the meta group's leader does; before [#start].

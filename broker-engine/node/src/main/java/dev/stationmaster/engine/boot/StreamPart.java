@@ -8,6 +8,7 @@ import dev.stationmaster.engine.backup.RestoreApi;
 import dev.stationmaster.engine.backup.RestoreTargets;
 import dev.stationmaster.engine.contract.CertificateExpiry;
 import dev.stationmaster.engine.contract.NodeHealth.Finding;
+import dev.stationmaster.engine.deadletter.DeadLetterEnds;
 import dev.stationmaster.engine.deadletter.Resend;
 import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.group.GroupRequest;
@@ -17,6 +18,7 @@ import dev.stationmaster.engine.jsapi.ClientChanges;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
 import dev.stationmaster.engine.jsapi.NoJetStream;
 import dev.stationmaster.engine.jsapi.StreamValidation;
+import dev.stationmaster.engine.leader.DeletedBacklogs;
 import dev.stationmaster.engine.link.AppliedWatch;
 import dev.stationmaster.engine.link.Links;
 import dev.stationmaster.engine.link.RouteCluster;
@@ -169,7 +171,8 @@ final class StreamPart {
         this.topology =
                 stored == null ? Optional.empty() : Optional.of(new NodeTopology(config, stored, groups(), links));
         this.roster = stores.map(open -> new ClientRoster(open, config.node()));
-        this.acks = stores.map(open -> new ResentAcks(directory, open.deadLetters(), open.consumers()));
+        this.acks = stores.map(
+                open -> new ResentAcks(directory, open.deadLetters(), open.consumers(), deadLetterEnds()::onResent));
         this.health =
                 new HealthMonitor(config.node(), groups(), this::problems, watchCertificates(config), Ticker.system());
         this.report = new GroupReport(
@@ -224,12 +227,16 @@ final class StreamPart {
         return topology;
     }
 
+    private DeadLetterEnds deadLetterEnds() {
+        return new DeadLetterEnds(directory, first.inquiries());
+    }
+
     private void addDuties() {
         stores.ifPresent(open -> {
             copyProblems.recordIn(open.audit());
             first.addDuty(UserCopier.duty(open.users(), directory, groups().features(), first.names(), copyProblems));
             first.addDuty(SchemaCopier.duty(open, directory, first::names, copyProblems));
-            first.addDuty(RowSweep.duty(open, Instant::now));
+            first.addDuty(RowSweep.duty(open, Instant::now, deadLetterEnds()::onExpired));
         });
         if (!isAlone() || topology.isPresent()) {
             first.addDuty(LeaderBalancer.duty(
@@ -340,6 +347,9 @@ final class StreamPart {
     private ClientChanges changes(MetadataStores open) {
         AuditWriter writer = new AuditWriter(open.audit());
         started.add("audit log", writer);
+        DeletedBacklogs backlogs = new DeletedBacklogs(writer::writeSoon);
+        started.add("deleted backlogs", backlogs);
+        first.reportDeletedBacklogsTo(backlogs);
         return new ClientChanges(writer::writeSoon, Instant::now);
     }
 

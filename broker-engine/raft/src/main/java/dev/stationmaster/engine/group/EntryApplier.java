@@ -43,6 +43,13 @@ final class EntryApplier {
         return time;
     }
 
+    private int provenLevel(ByteBuffer header) {
+        if (EntryHeader.version(header) == EntryHeader.VERSION) {
+            return EntryHeader.VERSION_3_LEVEL;
+        }
+        return time.isRecorded() ? GroupTime.FEATURE_LEVEL : FeatureLevel.BASE;
+    }
+
     /// Applies a whole entry.
     ///
     /// @throws UnknownEntryException before anything was changed, when this program does not know what is in it
@@ -54,7 +61,7 @@ final class EntryApplier {
             machine.correctTime(correction);
         }
         long groupTimeNanos = time.nanos();
-        machine.beginEntry(groupTimeNanos, time.isRecorded() ? GroupTime.FEATURE_LEVEL : FeatureLevel.BASE);
+        machine.beginEntry(groupTimeNanos, provenLevel(header));
         int batches = in.getInt();
         List<Result> results = new ArrayList<>(batches);
         Payloads.Reader payloads = payload.reader();

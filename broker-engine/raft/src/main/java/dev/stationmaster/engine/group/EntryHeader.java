@@ -12,10 +12,13 @@ import java.util.List;
 /// | acknowledged:i64 | count:u32 | commandBytes:u32 | payloadBytes:u32 | commands`. Payload: the batches' payloads in
 /// order. Origin 0 is the leader itself; its session is the term, and its batches are never repeated.
 ///
-/// Version 2 has `agreed:u8 | steps:i64` after the time; see [EntryTime].
+/// Version 2 has `agreed:u8 | steps:i64` after the time; see [EntryTime]. Version 3 has the same layout, and proves
+/// that the cluster has reached [#VERSION_3_LEVEL].
 final class EntryHeader {
     static final int KIND = 1;
-    static final int VERSION = 2;
+    static final int VERSION = 3;
+    static final int VERSION_3_LEVEL = 7;
+    private static final int TIMED_VERSION = 2;
     static final int FIRST_VERSION = 1;
     private static final int ADDED_IN_VERSION_2 = 1 + 8;
     static final int FIXED = 1 + 1 + 8 + ADDED_IN_VERSION_2 + 4;
@@ -40,15 +43,27 @@ final class EntryHeader {
                 : new EntryTime(nanos, in.get() == 0 ? Source.MONOTONIC : Source.AGREED, in.getLong());
     }
 
+    static int version(ByteBuffer header) {
+        return header.get(1);
+    }
+
     /// A header of version 1.
     static byte[] header(long groupTimeNanos, List<Batch> batches) {
         return header(EntryTime.unrecorded(groupTimeNanos), batches);
     }
 
+    /// A header of version 1 or 2.
     static byte[] header(EntryTime time, List<Batch> batches) {
+        return header(time, FeatureLevel.BASE, batches);
+    }
+
+    static byte[] header(EntryTime time, int featureLevel, List<Batch> batches) {
+        int timedVersion = featureLevel >= VERSION_3_LEVEL ? VERSION : TIMED_VERSION;
         boolean recorded = time.source() != Source.UNRECORDED;
         ByteBuffer out = ByteBuffer.allocate(length(batches) - (recorded ? 0 : ADDED_IN_VERSION_2));
-        out.put((byte) KIND).put((byte) (recorded ? VERSION : FIRST_VERSION)).putLong(time.nanos());
+        out.put((byte) KIND)
+                .put((byte) (recorded ? timedVersion : FIRST_VERSION))
+                .putLong(time.nanos());
         if (recorded) {
             out.put((byte) (time.source() == Source.AGREED ? 1 : 0)).putLong(time.stepsNanos());
         }

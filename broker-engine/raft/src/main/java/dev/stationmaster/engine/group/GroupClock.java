@@ -78,6 +78,10 @@ final class GroupClock {
         return (dueNanos <= now.nanos() || applied.needsEntry(now)) && !cluster.isSettling() && !defersTimedEntries();
     }
 
+    int featureLevel() {
+        return features.get().current();
+    }
+
     /// Whether entries that only the passing of time causes must wait for the feature level. While the cluster's clock
     /// is settling, the size of the first step is not known yet.
     synchronized boolean defersTimedEntries() {

@@ -37,7 +37,8 @@ public interface GroupMachine {
 
     /// Before the commands of an entry, part of apply.
     ///
-    /// @param featureLevel a level that the log proves the cluster to have reached; equal on all replicas
+    /// @param featureLevel a level that the log proves the cluster to have reached; equal on all replicas. It
+    ///     can fall, under a leader that has not yet learned of the latest level
     default void beginEntry(long groupTimeNanos, int featureLevel) {}
 
     /// Applies one command.

@@ -280,7 +280,7 @@ final class Proposer {
 
     private Proposal proposal(Answer answer) {
         List<Batch> batches = answer.batches;
-        byte[] header = EntryHeader.header(clock.stamp(), batches);
+        byte[] header = EntryHeader.header(clock.stamp(), clock.featureLevel(), batches);
         boolean lasting = batches.stream().anyMatch(Batch::lasting);
         return new Proposal(header, EntryHeader.payload(batches), lasting, answer);
     }

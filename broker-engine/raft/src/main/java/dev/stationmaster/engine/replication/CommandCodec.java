@@ -4,6 +4,7 @@ import dev.stationmaster.engine.consumer.ConsumerConfigCodec;
 import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.consumer.ConsumerProgressCodec;
 import dev.stationmaster.engine.image.Fields;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.replication.PartitionCommand.Append;
 import dev.stationmaster.engine.replication.PartitionCommand.AppendBatch;
@@ -23,6 +24,7 @@ import dev.stationmaster.engine.replication.PartitionCommand.Progress;
 import dev.stationmaster.engine.replication.PartitionCommand.PurgeStream;
 import dev.stationmaster.engine.replication.PartitionCommand.PutConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.ResetConsumer;
+import dev.stationmaster.engine.replication.PartitionCommand.ResolveDeadLetters;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreDone;
 import dev.stationmaster.engine.replication.PartitionCommand.ResumePublishing;
@@ -106,6 +108,7 @@ public final class CommandCodec {
     private static final int RESET_CONSUMER = 30;
     private static final int SKIP_LOST = 31;
     private static final int SKIP_MESSAGES = 32;
+    private static final int RESOLVE_DEAD_LETTERS = 33;
 
     private CommandCodec() {}
 
@@ -113,7 +116,7 @@ public final class CommandCodec {
     public static boolean understands(int kind, int version) {
         return switch (version) {
             case VERSION ->
-                (kind >= APPEND && kind <= FIRE_SCHEDULES) || (kind >= RESET_CONSUMER && kind <= SKIP_MESSAGES);
+                (kind >= APPEND && kind <= FIRE_SCHEDULES) || (kind >= RESET_CONSUMER && kind <= RESOLVE_DEAD_LETTERS);
             case PLAIN_VERSION, TIMED_VERSION ->
                 kind == APPEND || kind == APPEND_COPY || kind == UPLOAD_COMMIT || kind == UPLOAD_COMMIT_COPY;
             case HELD_VERSION -> kind == FIRE_SCHEDULES;
@@ -279,6 +282,11 @@ public final class CommandCodec {
                 Fields.writeEnum(out, skip.cause());
                 ConsumerProgressCodec.writeRanges(out, skip.ranges());
             }
+            case ResolveDeadLetters resolve -> {
+                Fields.writeText(out, resolve.consumer());
+                Fields.writeEnum(out, resolve.end());
+                ConsumerProgressCodec.writeRanges(out, resolve.ranges());
+            }
             case Progress progress -> {
                 Fields.writeText(out, progress.consumer());
                 ConsumerProgressCodec.write(out, progress.progress());
@@ -365,6 +373,12 @@ public final class CommandCodec {
                         streamId,
                         Fields.readText(in),
                         Fields.readEnum(in, RemovalCause.class),
+                        ConsumerProgressCodec.readRanges(in));
+            case RESOLVE_DEAD_LETTERS ->
+                new ResolveDeadLetters(
+                        streamId,
+                        Fields.readText(in),
+                        Fields.readEnum(in, Disposition.class),
                         ConsumerProgressCodec.readRanges(in));
             case RESET_CONSUMER -> new ResetConsumer(streamId, Fields.readText(in), Fields.readCount(in));
             case PROGRESS -> new Progress(streamId, Fields.readText(in), ConsumerProgressCodec.read(in));
@@ -472,6 +486,7 @@ public final class CommandCodec {
             case MoveConsumer _ -> MOVE_CONSUMER;
             case SkipLost _ -> SKIP_LOST;
             case SkipMessages _ -> SKIP_MESSAGES;
+            case ResolveDeadLetters _ -> RESOLVE_DEAD_LETTERS;
             case ResetConsumer _ -> RESET_CONSUMER;
             case Progress _ -> PROGRESS;
             case OutboxDone _ -> OUTBOX_DONE;

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.replication;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.consumer.ConsumerProgress;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.stream.HeaderRules;
@@ -96,6 +97,10 @@ public sealed interface PartitionCommand {
 
     /// Settles the messages that a queue has dropped, and counts them in the consumer's ledger. From feature level 6.
     record SkipMessages(long streamId, String consumer, RemovalCause cause, List<ConsumerProgress.Range> ranges)
+            implements PartitionCommand {}
+
+    /// Records how the dead letters of these messages have ended. From [Disposition#FEATURE_LEVEL].
+    record ResolveDeadLetters(long streamId, String consumer, Disposition end, List<ConsumerProgress.Range> ranges)
             implements PartitionCommand {}
 
     /// What the leader delivered and settled since the last record.

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.consumer.ConsumerProgress;
+import dev.stationmaster.engine.consumer.DispositionRanges;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.stream.HeaderRules;
 import dev.stationmaster.engine.stream.OriginCopy;
@@ -33,6 +35,19 @@ class CommandCodecTest {
                 new PartitionCommand.MoveConsumer(4, "c", ConsumerPosition.after(7)),
                 new PartitionCommand.ResetConsumer(4, "c", 7),
                 new PartitionCommand.SkipLost(4, "c", 7),
+                new PartitionCommand.ResolveDeadLetters(
+                        4, "c", Disposition.DROPPED, List.of(new ConsumerProgress.Range(7, 9))),
+                new PartitionCommand.Progress(
+                        4,
+                        "c",
+                        new ConsumerProgress(
+                                9,
+                                9,
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(new DispositionRanges.Entry(7, 9, Disposition.FORWARDED)))),
                 new PartitionCommand.SkipMessages(4, "c", RemovalCause.SIZE, List.of(new ConsumerProgress.Range(7, 9))),
                 new PartitionCommand.Progress(
                         4,

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.consumer;
 
 import dev.stationmaster.engine.image.Fields;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.time.TimeCorrection;
 import java.io.DataInput;
@@ -8,6 +9,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Counts how the messages that were offered to one consumer have left its backlog
 /// (architecture.md#the-ledger). Replicated state; confined to the group loop.
@@ -25,6 +27,7 @@ public final class ConsumerLedger {
     private long acknowledged;
     private long deadLettered;
     private long lastRemovedNanos;
+    private @Nullable DispositionRecord dispositions;
 
     private ConsumerLedger(long sinceNanos, boolean sinceCreation) {
         this.sinceNanos = sinceNanos;
@@ -67,17 +70,56 @@ public final class ConsumerLedger {
         return lastRemovedNanos;
     }
 
+    /// Null below [Disposition#FEATURE_LEVEL].
+    public @Nullable DispositionRecord dispositions() {
+        return dispositions;
+    }
+
+    public void setDispositions(@Nullable DispositionRecord record) {
+        dispositions = record;
+    }
+
+    /// See [DispositionRecord#count].
+    public long count(Disposition disposition) {
+        return dispositions == null ? 0 : dispositions.count(disposition);
+    }
+
     /// All messages that have left the backlog.
     public long finished() {
-        return acknowledged + deadLettered + Arrays.stream(removed).sum();
+        return acknowledged
+                + deadLettered
+                + count(Disposition.FORWARDED)
+                + count(Disposition.DISCARDED)
+                + count(Disposition.SAVED)
+                + Arrays.stream(removed).sum();
     }
 
-    void addAcknowledged() {
-        acknowledged++;
+    /// A progress record has settled the message.
+    void addSettled(long sequence, Disposition disposition, long groupTimeNanos) {
+        if (dispositions == null) {
+            acknowledged++;
+        } else if (disposition == Disposition.ACKNOWLEDGED) {
+            acknowledged++;
+            dispositions.onAcknowledged(sequence);
+        } else {
+            dispositions.onSettled(sequence, disposition);
+            addRemoved(RemovalCause.TTL, disposition == Disposition.EXPIRED ? 1 : 0, groupTimeNanos);
+        }
     }
 
-    public void addDeadLettered() {
+    public void addDeadLettered(long sequence) {
         deadLettered++;
+        if (dispositions != null) {
+            dispositions.onSettled(sequence, Disposition.DEAD_LETTERED);
+        }
+    }
+
+    /// See [DispositionRecord#resolve].
+    public void resolveDeadLetters(long first, long last, Disposition end) {
+        long messages = dispositions == null ? 0 : dispositions.resolve(first, last, end);
+        if (end == Disposition.DISCARDED) {
+            deadLettered -= messages;
+        }
     }
 
     /// @param cause one of [#CAUSES]

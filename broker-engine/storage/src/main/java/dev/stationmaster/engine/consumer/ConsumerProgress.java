@@ -12,13 +12,16 @@ import java.util.List;
 /// @param counts deliveries that were made more than once
 /// @param delayed delayed naks: the message is due again at a group time
 /// @param exhausted stream sequences past their last delivery: dead letters
+/// @param dispositions messages that were settled other than by an acknowledgement, ascending; from
+///     [Disposition#FEATURE_LEVEL]
 public record ConsumerProgress(
         long deliveredStreamSequence,
         long deliveredConsumerSequence,
         List<Range> settled,
         List<Count> counts,
         List<Delay> delayed,
-        List<Exhausted> exhausted) {
+        List<Exhausted> exhausted,
+        List<DispositionRanges.Entry> dispositions) {
 
     /// Both ends belong to the range.
     public record Range(long first, long last) {}
@@ -35,5 +38,17 @@ public record ConsumerProgress(
         counts = List.copyOf(counts);
         delayed = List.copyOf(delayed);
         exhausted = List.copyOf(exhausted);
+        dispositions = List.copyOf(dispositions);
+    }
+
+    /// Without dispositions.
+    public ConsumerProgress(
+            long deliveredStreamSequence,
+            long deliveredConsumerSequence,
+            List<Range> settled,
+            List<Count> counts,
+            List<Delay> delayed,
+            List<Exhausted> exhausted) {
+        this(deliveredStreamSequence, deliveredConsumerSequence, settled, counts, delayed, exhausted, List.of());
     }
 }

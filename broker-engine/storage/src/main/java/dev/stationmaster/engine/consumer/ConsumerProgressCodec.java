@@ -13,7 +13,10 @@ import java.util.List;
 
 /// Bytes of a [ConsumerProgress]: a version, the marks, then each list as its size and entries.
 public final class ConsumerProgressCodec {
-    private static final int VERSION = 1;
+    /// Version 2 adds the dispositions, and is written only if there are any.
+    private static final int VERSION = 2;
+
+    private static final int FIRST_VERSION = 1;
 
     /// More entries in one list than a command can hold.
     private static final int ENTRIES_MAX = 1 << 22;
@@ -21,7 +24,7 @@ public final class ConsumerProgressCodec {
     private ConsumerProgressCodec() {}
 
     public static void write(DataOutput out, ConsumerProgress progress) throws IOException {
-        out.writeByte(VERSION);
+        out.writeByte(progress.dispositions().isEmpty() ? FIRST_VERSION : VERSION);
         Fields.writeCount(out, progress.deliveredStreamSequence());
         Fields.writeCount(out, progress.deliveredConsumerSequence());
         writeRanges(out, progress.settled());
@@ -40,6 +43,9 @@ public final class ConsumerProgressCodec {
             Fields.writeCount(out, exhausted.sequence());
             Fields.writeCount(out, exhausted.deliveries());
             Fields.writeText(out, exhausted.reason());
+        }
+        if (!progress.dispositions().isEmpty()) {
+            DispositionRanges.write(out, progress.dispositions());
         }
     }
 
@@ -61,7 +67,7 @@ public final class ConsumerProgressCodec {
     }
 
     public static ConsumerProgress read(DataInput in) throws IOException {
-        Fields.requireVersion(in, VERSION, "consumer progress record");
+        int version = Fields.readVersion(in, VERSION, "consumer progress record");
         long deliveredStream = Fields.readCount(in);
         long deliveredConsumer = Fields.readCount(in);
         List<Range> settled = readRanges(in);
@@ -78,6 +84,9 @@ public final class ConsumerProgressCodec {
             exhausted.add(
                     new Exhausted(Fields.readCount(in), Fields.readSize(in, Integer.MAX_VALUE), Fields.readText(in)));
         }
-        return new ConsumerProgress(deliveredStream, deliveredConsumer, settled, counts, delayed, exhausted);
+        List<DispositionRanges.Entry> dispositions =
+                version == FIRST_VERSION ? List.of() : DispositionRanges.read(in, ENTRIES_MAX);
+        return new ConsumerProgress(
+                deliveredStream, deliveredConsumer, settled, counts, delayed, exhausted, dispositions);
     }
 }

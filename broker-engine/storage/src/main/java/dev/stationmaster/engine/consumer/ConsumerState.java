@@ -7,6 +7,7 @@ import dev.stationmaster.engine.consumer.ConsumerProgress.Exhausted;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Range;
 import dev.stationmaster.engine.image.Fields;
 import dev.stationmaster.engine.message.DeliveryPolicy;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -16,7 +17,6 @@ import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -38,14 +38,15 @@ import org.jspecify.annotations.Nullable;
 /// It follows its leader by [ConsumerProgress] records. A record may come twice, or after a later one: marks only rise,
 /// and nothing settled becomes pending again. Confined to the group loop.
 public final class ConsumerState {
-    /// Version 2 adds the ledger, and version 3 the held keys. Each is written only if it is needed.
-    private static final int VERSION = 3;
+    /// Version 2 adds the ledger, version 3 the held keys, and version 4 the dispositions and suspended holds. Each is
+    /// written only if it is needed.
+    private static final int VERSION = 4;
 
+    private static final int VERSION_WITHOUT_DISPOSITIONS = 3;
     private static final int VERSION_WITHOUT_HELD_KEYS = 2;
     private static final int VERSION_WITHOUT_LEDGER = 1;
     private static final int FIXED_HEAP_BYTES = 1024;
     private static final int MAP_ENTRY_HEAP_BYTES = 80;
-    private static final int HELD_KEY_HEAP_BYTES = 256;
 
     /// What the stream has to say about the sequences between the old delivered mark and the new.
     @FunctionalInterface
@@ -63,7 +64,7 @@ public final class ConsumerState {
     private final SequenceSet settled;
     private final TreeMap<Long, Integer> counts = new TreeMap<>();
     private final TreeMap<Long, Long> due = new TreeMap<>();
-    private final TreeMap<Long, String> heldKeys = new TreeMap<>();
+    private final KeyHolds heldKeys = new KeyHolds();
     private ConsumerConfig config;
     private long deliveredStream;
     private long deliveredConsumer;
@@ -144,13 +145,13 @@ public final class ConsumerState {
 
     /// The keys that wait for a dead letter, by the sequence of its message. Settling that message ends the hold.
     public SortedMap<Long, String> heldKeys() {
-        return Collections.unmodifiableSortedMap(heldKeys);
+        return heldKeys.active();
     }
 
     /// Does nothing without a ledger, because nodes below its feature level cannot read held keys either.
     public void holdKey(long sequence, String key) {
         if (ledger != null) {
-            heldKeys.put(sequence, key);
+            heldKeys.add(sequence, key);
         }
     }
 
@@ -165,6 +166,63 @@ public final class ConsumerState {
 
     public void setLedger(@Nullable ConsumerLedger next) {
         ledger = next;
+    }
+
+    private @Nullable DispositionRecord dispositions() {
+        return ledger == null ? null : ledger.dispositions();
+    }
+
+    /// What became of a message that is not in the backlog, provided that its filter matches.
+    public Disposition disposition(long sequence) {
+        DispositionRecord record = dispositions();
+        Disposition recorded = record == null ? Disposition.NOT_RECORDED : record.of(sequence);
+        return recorded == Disposition.ACKNOWLEDGED && needs(sequence) ? Disposition.NOT_RECORDED : recorded;
+    }
+
+    /// The start of the sequences without a recorded disposition that lead up to this one.
+    public long gapBefore(long sequence) {
+        DispositionRecord record = dispositions();
+        return record == null ? sequence : record.gapBefore(sequence);
+    }
+
+    /// Records that the backlog within a range is about to go without being settled; both ends belong to it.
+    public void recordAbandoned(long first, long last, Disposition disposition) {
+        DispositionRecord record = dispositions();
+        if (record == null) {
+            return;
+        }
+        for (long at = pending.next(first); at != 0 && at <= last; ) {
+            long end = pending.nextAbsent(at);
+            record.onAbandoned(at, Math.min(last, end - 1), disposition);
+            at = pending.next(end);
+        }
+        for (long at = settled.nextAbsent(Math.max(first, deliveredStream + 1)); at <= last; ) {
+            long next = settled.next(at);
+            long end = next == 0 ? last : Math.min(last, next - 1);
+            record.onAbandoned(at, end, disposition);
+            at = settled.nextAbsent(end + 1);
+        }
+    }
+
+    /// Takes over the ledger and the held keys of this consumer's state before a reset.
+    ///
+    /// @param candidates as in [#apply]
+    public void continueAfterReset(ConsumerState before, Candidates candidates) {
+        ledger = before.ledger;
+        DispositionRecord record = dispositions();
+        if (record == null) {
+            return;
+        }
+        long through = Math.max(before.deliveredStream, deliveredStream);
+        // Also what is offered again: its next settlement replaces this.
+        before.recordAbandoned(1, through, Disposition.SKIPPED);
+        record.onReset(through);
+        record.onSelectionUnknown(initialThrough);
+        heldKeys.inherit(before.heldKeys, sequence -> {
+            SequenceSet stored = new SequenceSet();
+            candidates.forEach(sequence, sequence, stored::add);
+            return needs(sequence) && !stored.isEmpty();
+        });
     }
 
     public long startSequence() {
@@ -189,12 +247,14 @@ public final class ConsumerState {
 
     /// An estimate of the heap of this state.
     public long heapBytes() {
+        DispositionRecord record = dispositions();
         return FIXED_HEAP_BYTES
                 + initial.heapBytes()
                 + pending.heapBytes()
                 + settled.heapBytes()
                 + (long) MAP_ENTRY_HEAP_BYTES * (counts.size() + due.size())
-                + (long) HELD_KEY_HEAP_BYTES * heldKeys.size();
+                + heldKeys.heapBytes()
+                + (record == null ? 0 : record.heapBytes());
     }
 
     public boolean isPending(long sequence) {
@@ -259,6 +319,17 @@ public final class ConsumerState {
                 : pending.contains(sequence);
     }
 
+    /// As below, for a record without dispositions, which needs no time.
+    public void apply(
+            ConsumerProgress progress,
+            Candidates candidates,
+            long lastSequence,
+            Predicate<Exhausted> onExhausted,
+            LongConsumer onSettled,
+            boolean exhaustedIsSettled) {
+        apply(progress, candidates, lastSequence, onExhausted, onSettled, exhaustedIsSettled, 0);
+    }
+
     /// Takes in a record.
     ///
     /// @param candidates messages of the stream that this consumer wants
@@ -273,7 +344,8 @@ public final class ConsumerState {
             long lastSequence,
             Predicate<Exhausted> onExhausted,
             LongConsumer onSettled,
-            boolean exhaustedIsSettled) {
+            boolean exhaustedIsSettled,
+            long groupTimeNanos) {
         Map<Long, Integer> stated = HashMap.newHashMap(progress.counts().size());
         for (Count count : progress.counts()) {
             stated.put(count.sequence(), count.deliveries());
@@ -294,16 +366,24 @@ public final class ConsumerState {
                 }
             }
         }
+        for (DispositionRanges.Entry entry : progress.dispositions()) {
+            LongConsumer count = sequence -> countSettled(sequence, entry.disposition(), groupTimeNanos);
+            settle(new Range(entry.first(), entry.last()), lastSequence, candidates, count, onSettled);
+        }
         for (Range range : progress.settled()) {
-            if (pending.countRange(range.first(), range.last()) <= range.last() - range.first()) {
-                settleOthers(range, lastSequence, candidates, onSettled);
-            }
-            settle(range, onSettled);
-            if (!heldKeys.isEmpty()) {
-                heldKeys.subMap(range.first(), true, range.last(), true).clear();
-            }
+            settle(range, lastSequence, candidates, this::countAcknowledged, onSettled);
         }
         raiseFloor(0);
+    }
+
+    /// @param count is called once for each message that leaves the backlog
+    private void settle(
+            Range range, long lastSequence, Candidates candidates, LongConsumer count, LongConsumer onSettled) {
+        if (pending.countRange(range.first(), range.last()) <= range.last() - range.first()) {
+            settleOthers(range, lastSequence, candidates, count, onSettled);
+        }
+        settlePending(range, count, onSettled);
+        heldKeys.release(range.first(), range.last());
     }
 
     private void deliver(long through, Candidates candidates, LongConsumer onSettled) {
@@ -320,7 +400,7 @@ public final class ConsumerState {
             }
             if (settlesAtOnce || (someAhead && settled.contains(sequence))) {
                 if (settled.add(sequence)) {
-                    countAcknowledged();
+                    countAcknowledged(sequence);
                 }
                 onSettled.accept(sequence);
             } else {
@@ -343,18 +423,19 @@ public final class ConsumerState {
         }
     }
 
-    private void settle(Range range, LongConsumer onSettled) {
+    private void settlePending(Range range, LongConsumer count, LongConsumer onSettled) {
         long from = config.ackPolicy() == AckPolicy.ALL ? 0 : range.first();
         for (long at = pending.next(from); at != 0 && at <= range.last(); at = pending.next(at + 1)) {
             leave(at);
-            countAcknowledged();
+            count.accept(at);
             onSettled.accept(at);
         }
     }
 
     /// What a client settled and is not pending: past its last delivery, or above the delivered mark because no record
     /// told that it was delivered. The stream may still have it.
-    private void settleOthers(Range range, long lastSequence, Candidates candidates, LongConsumer onSettled) {
+    private void settleOthers(
+            Range range, long lastSequence, Candidates candidates, LongConsumer count, LongConsumer onSettled) {
         long last = Math.min(range.last(), lastSequence);
         if (range.first() > last) {
             return;
@@ -362,16 +443,20 @@ public final class ConsumerState {
         candidates.forEach(range.first(), last, sequence -> {
             if (!skips(sequence)) {
                 if (sequence > deliveredStream && settled.add(sequence)) {
-                    countAcknowledged();
+                    count.accept(sequence);
                 }
                 onSettled.accept(sequence);
             }
         });
     }
 
-    private void countAcknowledged() {
+    private void countAcknowledged(long sequence) {
+        countSettled(sequence, Disposition.ACKNOWLEDGED, 0);
+    }
+
+    private void countSettled(long sequence, Disposition disposition, long groupTimeNanos) {
         if (ledger != null) {
-            ledger.addAcknowledged();
+            ledger.addSettled(sequence, disposition, groupTimeNanos);
         }
     }
 
@@ -479,8 +564,7 @@ public final class ConsumerState {
     }
 
     public void write(DataOutput out) throws IOException {
-        int version =
-                ledger == null ? VERSION_WITHOUT_LEDGER : heldKeys.isEmpty() ? VERSION_WITHOUT_HELD_KEYS : VERSION;
+        int version = version();
         out.writeByte(version);
         ConsumerConfigCodec.write(out, config);
         out.writeLong(createdNanos);
@@ -506,13 +590,23 @@ public final class ConsumerState {
         if (ledger != null) {
             ledger.write(out);
         }
-        if (version == VERSION) {
-            Fields.writeCount(out, heldKeys.size());
-            for (Map.Entry<Long, String> held : heldKeys.entrySet()) {
-                Fields.writeCount(out, held.getKey());
-                Fields.writeText(out, held.getValue());
-            }
+        if (version >= VERSION_WITHOUT_DISPOSITIONS) {
+            heldKeys.write(out, version == VERSION);
         }
+        DispositionRecord record = dispositions();
+        if (record != null) {
+            record.write(out);
+        }
+    }
+
+    private int version() {
+        if (ledger == null) {
+            return VERSION_WITHOUT_LEDGER;
+        }
+        if (ledger.dispositions() != null) {
+            return VERSION;
+        }
+        return heldKeys.active().isEmpty() ? VERSION_WITHOUT_HELD_KEYS : VERSION_WITHOUT_DISPOSITIONS;
     }
 
     public byte[] toBytes() {
@@ -529,10 +623,22 @@ public final class ConsumerState {
         return read(new DataInputStream(new ByteArrayInputStream(image)));
     }
 
-    /// The image as a node below [ConsumerLedger#FEATURE_LEVEL] can read it.
-    public static byte[] withoutLedger(byte[] image) throws IOException {
+    /// Drops what the nodes of a cluster at this feature level cannot read.
+    public void limitTo(int featureLevel) {
+        if (featureLevel < ConsumerLedger.FEATURE_LEVEL) {
+            ledger = null;
+        } else if (ledger != null && featureLevel < Disposition.FEATURE_LEVEL) {
+            ledger.setDispositions(null);
+        }
+    }
+
+    /// The image as the nodes of a cluster at this feature level can read it.
+    public static byte[] limitTo(int featureLevel, byte[] image) throws IOException {
+        if (featureLevel >= Disposition.FEATURE_LEVEL) {
+            return image;
+        }
         ConsumerState state = read(image);
-        state.ledger = null;
+        state.limitTo(featureLevel);
         return state.toBytes();
     }
 
@@ -563,9 +669,11 @@ public final class ConsumerState {
         state.floorStream = Fields.readCount(in);
         state.floorConsumer = Fields.readCount(in);
         state.ledger = version == VERSION_WITHOUT_LEDGER ? null : ConsumerLedger.read(in);
-        for (int left = version == VERSION ? Fields.readSize(in, Integer.MAX_VALUE) : 0; left > 0; left--) {
-            long sequence = Fields.readCount(in);
-            state.heldKeys.put(sequence, Fields.readText(in));
+        if (version >= VERSION_WITHOUT_DISPOSITIONS) {
+            state.heldKeys.read(in, version == VERSION);
+        }
+        if (state.ledger != null && version == VERSION) {
+            state.ledger.setDispositions(DispositionRecord.read(in));
         }
         return state;
     }

@@ -65,7 +65,7 @@ final class DeadLetterExchanges {
 
     private void settle(Death death, Result result) {
         if (result.settlement() == Settlement.ACK) {
-            death.delivery().ack();
+            death.delivery().ackForwarded();
         } else {
             death.delivery().giveUp(result.reason());
         }

@@ -119,6 +119,16 @@ final class Sweeper {
     private boolean isNeededAgain(Queue queue) {
         return queue.isReady()
                 && services.node().station(queue.station()).isPresent()
-                && services.usage().isInUse(queue);
+                && (services.usage().isInUse(queue) || hasOtherMembers(queue));
+    }
+
+    /// Only the group's leader knows of members that use another protocol. Blocks.
+    private boolean hasOtherMembers(Queue queue) {
+        if (queue.settings().isExclusive()) {
+            return false;
+        }
+        long expiresMillis = queue.settings().arguments().expiresMillis();
+        Duration time = expiresMillis < 0 ? UNREACHABLE : Duration.ofMillis(expiresMillis);
+        return BlockingCalls.await(services.node().admin().isConsumedWithin(queue.station(), queue.group(), time));
     }
 }

@@ -68,7 +68,7 @@ final class BacklogSaver {
                     .toList();
             copier.copy(due, page.through());
         }
-        if (copier.hasCopied) {
+        if (!copier.copied.isEmpty()) {
             SessionRecord saved = session.withSavedThrough(log.stationId(), log.number(), copier.through);
             try {
                 await(sessions.put(name, saved, found.revision()));
@@ -77,6 +77,9 @@ final class BacklogSaver {
                     discardIfEnded(name, session.id());
                 }
                 throw e;
+            }
+            if (hasGroup) {
+                log.settleSaved(name, copier.copied);
             }
         }
         return copier.through;
@@ -142,8 +145,8 @@ final class BacklogSaver {
     private final class Copier {
         private final String name;
         private final SessionRecord session;
+        private final List<Long> copied = new ArrayList<>();
         private long through;
-        private boolean hasCopied;
         private boolean isFull;
 
         /// The session's copies; negative until they are counted.
@@ -162,10 +165,10 @@ final class BacklogSaver {
                     .toList()
                     .forEach(BlockingCalls::await);
             count += room;
-            hasCopied |= room > 0;
+            messages.subList(0, room).forEach(copy -> copied.add(copy.message().sequence()));
             isFull = room < messages.size();
             through = isFull ? messages.get(room).message().sequence() - 1 : pageEnd;
-            if (isFull && (hasCopied || session.saved() == null)) {
+            if (isFull && (!copied.isEmpty() || session.saved() == null)) {
                 LOG.warn(
                         "Offline MQTT session {} has {} saved messages and will lose newer ones when station mqtt removes"
                                 + " them; the limits are {} for a session, and {} or {} bytes for the cluster",

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.mqtt;
 
 import dev.stationmaster.engine.contract.MqttSessionRequests.SavedCopies;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.stationclient.KeyFilter;
 import dev.stationmaster.engine.stationclient.PartitionLog;
 import dev.stationmaster.engine.stationclient.StationClient;
@@ -19,7 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Counts the [SavedMessage]s whose original is gone. The others still count as lag of their session's group.
+/// Counts the [SavedMessage]s that are not part of the lag of their session's group. Saving settles the original from
+/// [Disposition#FEATURE_LEVEL]; below it, a copy counts once its original is gone.
 /// Thread-safe; the methods block.
 final class SavedCopyCounter {
     private static final long COUNT_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
@@ -67,7 +69,7 @@ final class SavedCopyCounter {
             List<MessagePosition> oldest = owners.isEmpty() ? List.of() : oldestTopicMessages();
             for (Owner owner : owners) {
                 if (System.nanoTime() - deadline < 0) {
-                    counts.put(owner.name(), countGone(cachedOriginals(owner), oldest));
+                    counts.put(owner.name(), countOutsideLag(cachedOriginals(owner), oldest));
                     unknown.remove(owner.name());
                 }
             }
@@ -79,10 +81,13 @@ final class SavedCopyCounter {
 
     long count(Owner session) {
         List<MessagePosition> originals = readOriginals(session);
-        return originals.isEmpty() ? 0 : countGone(originals, oldestTopicMessages());
+        return originals.isEmpty() ? 0 : countOutsideLag(originals, oldestTopicMessages());
     }
 
-    private long countGone(List<MessagePosition> originals, List<MessagePosition> oldest) {
+    private long countOutsideLag(List<MessagePosition> originals, List<MessagePosition> oldest) {
+        if (stations.hasFeatureLevel(Disposition.FEATURE_LEVEL)) {
+            return originals.size();
+        }
         return originals.stream()
                 .filter(original -> isDeleted(original.stationId(), original.station())
                         || oldest.stream()
