@@ -158,7 +158,14 @@ export const de = {
     topic: 'Topic',
     empty: 'Die Payload ist leer.',
     noHeaders: 'Keine Header.',
-    states: { settled: 'erledigt', inflight: 'zugestellt', waiting: 'noch nicht zugestellt', dead: 'Dead Letter' },
+    states: {
+      settled: 'abgeschlossen; wie, ist nicht erfasst', 'not-recorded': 'abgeschlossen; wie, ist nicht erfasst', acknowledged: 'bestätigt',
+      inflight: 'zugestellt', waiting: 'noch nicht zugestellt', dead: 'Dead Letter', 'dead-lettered': 'zum Dead Letter geworden',
+      resent: 'erneut gesendet und bestätigt', republished: 'erneut an eine Station gesendet', dropped: 'Dead Letter verworfen',
+      'dead-letter-expired': 'Dead Letter abgelaufen', forwarded: 'an den Dead-Letter-Exchange weitergeleitet',
+      discarded: 'abgelehnt und verworfen', saved: 'für die getrennte Sitzung gespeichert', skipped: 'beim Zurücksetzen übersprungen',
+      removed: 'ungelesen entfernt', expired: 'ungelesen abgelaufen', 'before-start': 'vor dem Start der Gruppe',
+    },
   },
 
   group: {
@@ -200,6 +207,8 @@ export const de = {
     waiting: 'wartend',
     inFlight: 'unbestätigt',
     deadLettered: 'Dead Letters',
+    ends: { resent: 'erneut gesendet und bestätigt', republished: 'erneut an eine Station gesendet', dropped: 'verworfen', expired: 'abgelaufen' },
+    others: { forwarded: 'an einen Exchange weitergeleitet', discarded: 'abgelehnt und verworfen', saved: 'für die Sitzung gespeichert' },
     removed: 'ungelesen entfernt',
     causes: {
       age: 'wegen Alters abgelaufen', size: 'am Größenlimit verworfen', ttl: 'TTL abgelaufen', purge: 'beim Leeren entfernt', delete: 'gelöscht',

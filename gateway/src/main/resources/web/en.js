@@ -144,7 +144,14 @@ export const en = {
     topic: 'topic',
     empty: 'The payload is empty.',
     noHeaders: 'No headers.',
-    states: { settled: 'done', inflight: 'delivered', waiting: 'not delivered yet', dead: 'dead letter' },
+    states: {
+      settled: 'settled; how is not recorded', 'not-recorded': 'settled; how is not recorded', acknowledged: 'acknowledged',
+      inflight: 'delivered', waiting: 'not delivered yet', dead: 'dead letter', 'dead-lettered': 'dead-lettered',
+      resent: 'resent and acknowledged', republished: 'resent to a station', dropped: 'dead letter dropped',
+      'dead-letter-expired': 'dead letter expired', forwarded: 'forwarded to the dead-letter exchange',
+      discarded: 'rejected and discarded', saved: 'saved for the offline session', skipped: 'skipped by a reset',
+      removed: 'removed unread', expired: 'expired unread', 'before-start': 'before the start of the group',
+    },
   },
 
   group: {
@@ -186,6 +193,8 @@ export const en = {
     waiting: 'waiting',
     inFlight: 'in flight',
     deadLettered: 'dead-lettered',
+    ends: { resent: 'resent and acknowledged', republished: 'resent to a station', dropped: 'dropped', expired: 'expired' },
+    others: { forwarded: 'forwarded to an exchange', discarded: 'rejected and discarded', saved: 'saved for the session' },
     removed: 'removed unread',
     causes: {
       age: 'expired by age', size: 'dropped at the size limit', ttl: 'expired by TTL', purge: 'purged', delete: 'deleted',

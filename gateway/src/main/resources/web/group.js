@@ -48,8 +48,11 @@ function ledgerTable({ ledger }) {
     return table(t.ledger.title, columns, [], t.unknown);
   }
   const row = (name, number) => [name, `${ledger.partial ? '≥\u00a0' : ''}${count(number)}`];
+  const positive = names => Object.entries(names).map(([key, name]) => [name, ledger.dispositions?.[key]]).filter(([, number]) => number > 0);
   return table(t.ledger.since(now() - ledger.sinceMillis, ledger.sinceCreation), columns, [
     ...['offered', 'acknowledged', 'waiting', 'inFlight', 'deadLettered'].map(key => row(t.ledger[key], ledger[key])),
+    ...positive(t.ledger.ends).map(([name, number]) => row(html`<span class="muted">– ${name}</span>`, number)),
+    ...positive(t.ledger.others).map(([name, number]) => row(name, number)),
     row(t.ledger.removed, removedTotal(ledger.removed)),
     ...Object.keys(t.ledger.causes).filter(cause => ledger.removed[cause] > 0)
       .map(cause => row(html`<span class="muted">– ${t.ledger.causes[cause]}</span>`, ledger.removed[cause])),

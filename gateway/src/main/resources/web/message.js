@@ -53,8 +53,10 @@ function view(figures) {
     [t.send.subject, stored.subject],
     [t.message.topic, stored.topic],
   ].filter(([, value]) => value);
-  const deliveries = stored.delivery.map(({ group, state }) =>
-    [html`<a href=${groupAddress(station, group)}>${group}</a>`, t.message.states[state] ?? state]);
+  const deliveries = stored.delivery.map(({ group, state, disposition }) => {
+    const shown = state === 'dead' ? state : disposition ?? state;
+    return [html`<a href=${groupAddress(station, group)}>${group}</a>`, t.message.states[shown] ?? shown];
+  });
   return html`${head(t.message.title(stored.partition, stored.sequence), '', nothing,
     html`<a class="crumb" href=${stationAddress(station)}>${shownName(station)}</a>`)}
     <div class="columns">

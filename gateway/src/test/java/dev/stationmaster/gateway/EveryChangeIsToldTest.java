@@ -147,7 +147,7 @@ class EveryChangeIsToldTest {
                 "POST /api/console/groups/reset",
                 "/api/console/groups/reset",
                 "{\"to\":\"newest\",\"groups\":[{\"station\":\"told\",\"group\":\"billing\"}]}",
-                "Reset 1 consumer groups: newest");
+                "Reset group billing of station told (newest): 0 messages are redelivered, and 12 are skipped");
         example(
                 "POST /api/console/groups/{station}/{group}",
                 "/api/console/groups/told/billing",

@@ -55,7 +55,10 @@ public final class DeadLetterEndpoints {
     public static final ApiEndpoint<LetterSelection, DeadLettersView.Resent> RESEND = ApiEndpoint.post(
                     "/api/console/deadletters/resend",
                     new ChangeDeadLetters(bodyArray("ids"), body("station")),
-                    AuditEvent.of("dead-letter-resend", "Resent {#ids} dead letters", ""))
+                    AuditEvent.of(
+                            "dead-letter-resend",
+                            "Resent {response.sent} dead letters{response.job? so far; a job resends the rest}",
+                            "station"))
             .summary("Resend dead letters to the consumer groups that failed to process them")
             .accepts(LetterSelection.class)
             .returns(DeadLettersView.Resent.class)
@@ -80,7 +83,7 @@ public final class DeadLetterEndpoints {
     public static final ApiEndpoint<LetterSelection, DeadLettersView.Dropped> DROP = ApiEndpoint.post(
                     "/api/console/deadletters/drop",
                     new ChangeDeadLetters(bodyArray("ids"), body("station")),
-                    AuditEvent.of("dead-letter-drop", "Dropped {#ids} dead letters", ""))
+                    AuditEvent.of("dead-letter-drop", "Dropped {response.dropped} dead letters", "station"))
             .summary("Drop dead letters; can be undone for one hour")
             .accepts(LetterSelection.class)
             .returns(DeadLettersView.Dropped.class)

@@ -48,7 +48,10 @@ public final class GroupEndpoints {
     public static final ApiEndpoint<GroupReset, GroupReset.Done> RESET = ApiEndpoint.post(
                     "/api/console/groups/reset",
                     new Write(bodyArray("groups", "station")),
-                    AuditEvent.of("group-reset", "Reset {#groups} consumer groups: {to}", "")
+                    AuditEvent.of(
+                                    "group-reset",
+                                    "Reset group {groups.group} of station {groups.station} ({to}): {response.again} messages are redelivered, and {response.skipped} are skipped",
+                                    "")
                             .unless("dryRun"))
             .summary("Reset the position of consumer groups, or preview the reset")
             .accepts(GroupReset.class)

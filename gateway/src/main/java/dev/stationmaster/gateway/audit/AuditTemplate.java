@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 ///
 /// @param fields returns the values of a field, and none if the request lacks it
 record AuditTemplate(AuditEvent event, Function<String, List<String>> fields) {
-    private static final Pattern FIELD = Pattern.compile("\\{(#?)([A-Za-z_]+)(?:\\?([^}]*))?}");
+    private static final Pattern FIELD = Pattern.compile("\\{(#?)([A-Za-z_.]+)(?:\\?([^}]*))?}");
     private static final int VALUE_LENGTH_MAX = 100;
 
     /// The entry for one target.
@@ -43,10 +43,15 @@ record AuditTemplate(AuditEvent event, Function<String, List<String>> fields) {
     private String value(MatchResult field, String target) {
         String name = field.group(2);
         if (field.group(3) != null) {
-            return fields.apply(name).contains("true") ? field.group(3) : "";
+            List<String> values = fields.apply(name);
+            boolean isSet = name.startsWith(AuditEvent.RESPONSE) ? !values.isEmpty() : values.contains("true");
+            return isSet ? field.group(3) : "";
         }
         if (!field.group(1).isEmpty()) {
             return String.valueOf(fields.apply(name).size());
+        }
+        if (name.startsWith(AuditEvent.RESPONSE) && fields.apply(name).isEmpty()) {
+            return "an unknown number of";
         }
         return name.equals(event.target()) ? target : truncate(String.join(", ", fields.apply(name)));
     }

@@ -22,6 +22,7 @@ import dev.stationmaster.gateway.broker.Brokers;
 import dev.stationmaster.gateway.broker.NatsBrokers;
 import dev.stationmaster.gateway.consume.Consume;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
+import dev.stationmaster.gateway.deadletter.DeadLetterEndRecorder;
 import dev.stationmaster.gateway.deadletter.ResendKind;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.export.ExporterSite;
@@ -227,7 +228,8 @@ public final class Gateway implements AutoCloseable {
                 config.webPages());
         OpenApi.serve("Stationmaster REST gateway", Sites.VERSION, rest.routes(), RestSite::refusalForms);
         restRoutes = rest.routes().routes();
-        DeadLetterAdmin deadLetters = new DeadLetterAdmin(metadata, jobs);
+        DeadLetterAdmin deadLetters =
+                new DeadLetterAdmin(metadata, jobs, Optional.of(new DeadLetterEndRecorder(brokers.internal())));
         Sites.Ports ports = new Sites.Ports();
         Sites sites = new Sites(config, brokers, metadata, watching, shelf, ports);
         sites.hostScaler()

@@ -320,7 +320,26 @@ public record MessagesView(
 
     /// @param state `settled`, `inflight` (delivered, or among those delivered and not all settled), `waiting` (also
     ///     behind its key or a higher priority) or `dead`
-    public record Delivery(String group, String state) {}
+    /// @param disposition what the group has on record: `waiting`, `inflight`, `acknowledged`, `dead-lettered`,
+    ///     `resent`, `republished`, `dropped`, `dead-letter-expired`, `forwarded`, `discarded`, `saved`, `skipped`,
+    ///     `removed`, `expired`, `before-start` or `not-recorded`; later releases may add others.
+    ///     Null if its leader did not report one
+    public record Delivery(
+            String group, String state, @Nullable String disposition) {
+        /// Without `disposition`.
+        public Delivery(String group, String state) {
+            this(group, state, null);
+        }
+
+        /// The disposition, or what `state` alone proves. A settled message need not have been acknowledged.
+        public String dispositionOrState() {
+            return switch (state) {
+                case "dead" -> state;
+                case "settled" -> Objects.requireNonNullElse(disposition, "not-recorded");
+                default -> Objects.requireNonNullElse(disposition, state);
+            };
+        }
+    }
 
     public MessagesView {
         messages = List.copyOf(messages);

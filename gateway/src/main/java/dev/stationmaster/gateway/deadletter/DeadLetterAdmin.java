@@ -14,6 +14,7 @@ import dev.stationmaster.gateway.jobs.Jobs;
 import dev.stationmaster.gateway.undo.TakesBack;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterChoice;
+import dev.stationmaster.metadata.DeadLetterSequences;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
@@ -62,10 +63,17 @@ public final class DeadLetterAdmin implements TakesBack {
 
     private final MetadataStores metadata;
     private final Jobs jobs;
+    private final Optional<DeadLetterEndRecorder> drops;
     private final LongAdder dropped = new LongAdder();
     private volatile Counts counts = new Counts(System.nanoTime() - COUNTS_FRESH_NANOS, Optional.empty());
 
+    /// Records no drops in the consumer groups.
     public DeadLetterAdmin(MetadataStores metadata, Jobs jobs) {
+        this(metadata, jobs, Optional.empty());
+    }
+
+    public DeadLetterAdmin(MetadataStores metadata, Jobs jobs, Optional<DeadLetterEndRecorder> drops) {
+        this.drops = drops;
         this.metadata = metadata;
         this.jobs = jobs;
     }
@@ -312,12 +320,21 @@ public final class DeadLetterAdmin implements TakesBack {
                 : which.station();
         long undo = metadata.undos().add(DROP, which.station(), stations, user).id();
         int gone = counted(metadata.deadLetters().drop(which, undo));
+        try {
+            drops.ifPresent(
+                    recorder -> recorder.onDropped(metadata.deadLetters().sequencesOfDrop(undo)));
+        } catch (MetadataException e) {
+            log.warn("Failed to record dead letters as dropped in their groups: {}", e.getMessage());
+        }
         return new DeadLettersView.Dropped(gone, gone == 0 ? null : undo);
     }
 
     /// Drops all of a partition for good, 0 for the whole station.
     public void purge(String station, int partition) {
+        List<DeadLetterSequences> purged = metadata.deadLetters()
+                .sequences(DeadLetterChoice.ofStation(station).ofPartition(partition), DeadLetterSequences.ANY_TIME);
         counted(metadata.deadLetters().removeStation(station, partition));
+        drops.ifPresent(recorder -> recorder.onDropped(purged));
     }
 
     private int counted(int removed) {
@@ -342,7 +359,9 @@ public final class DeadLetterAdmin implements TakesBack {
 
     @Override
     public String takeBack(Undo undo) {
+        List<DeadLetterSequences> restored = metadata.deadLetters().sequencesOfDrop(undo.id());
         int back = metadata.deadLetters().giveBack(undo.id());
+        drops.ifPresent(recorder -> recorder.onRestored(restored));
         return "the drop of " + back + (back == 1 ? " dead letter" : " dead letters");
     }
 }

@@ -78,7 +78,11 @@ final class GroupSender implements LetterSender {
         }
         Map<Long, Outcome> outcomes = new LinkedHashMap<>();
         ids.forEach(id -> outcomes.put(id, new Outcome(id, Result.DONE, "")));
-        put(outcomes, reply.path("noMember"), Result.FAILED, "No member of the consumer group is connected");
+        put(
+                outcomes,
+                reply.path("noMember"),
+                Result.FAILED,
+                "No member of the consumer group is connected, or the group was deleted; a resend to a station needs neither");
         put(outcomes, reply.path("gone"), Result.SKIPPED, "The dead letter no longer exists");
         put(outcomes, reply.path("markedBefore"), Result.SKIPPED, "Already resent by an earlier attempt");
         put(

@@ -16,6 +16,7 @@ import dev.stationmaster.gateway.sdk.Name;
 import dev.stationmaster.gateway.sdk.TopicPlacement;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterChoice;
+import dev.stationmaster.metadata.DeadLetterSequences;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.Job;
 import dev.stationmaster.metadata.JobStore.Outcome;
@@ -155,7 +156,12 @@ final class StationSender implements LetterSender {
                 outcomes.add(told(id, ack != null, failure));
             }
         }
-        letters.remove(DeadLetterChoice.ofIds(stored));
+        if (!stored.isEmpty()) {
+            DeadLetterChoice republished = DeadLetterChoice.ofIds(stored);
+            List<DeadLetterSequences> originals = letters.sequences(republished, DeadLetterSequences.ANY_TIME);
+            letters.remove(republished);
+            new DeadLetterEndRecorder(link).onRepublished(originals);
+        }
         if (obstacle != null && outcomes.isEmpty()) {
             throw obstacle;
         }

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.group;
 
+import dev.stationmaster.engine.contract.DispositionQuery;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.JourneyView;
@@ -11,8 +12,10 @@ import dev.stationmaster.gateway.watch.Watch;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// `GET /api/console/stations/{name}/messages/{partition}/{sequence}/journey`. Thread-safe.
@@ -61,13 +64,24 @@ public final class JourneyQuery {
             message = deleted(station, partition, sequence, events, letter);
             isDeleted = true;
         }
+        List<JourneyView.Line> lines = new ArrayList<>();
+        for (MessagesView.Delivery delivery : withDeletedGroups(message.delivery(), letter)) {
+            JourneyView.Line line = line(station, sequence, delivery, events, letter);
+            // A console of release 0.4.0 would show this line as acknowledged. Later ones read the message's
+            // deliveries.
+            boolean isMisleading = isDeleted
+                    && line.steps().isEmpty()
+                    && line.state().equals("settled")
+                    && !delivery.dispositionOrState().equals("acknowledged");
+            if (!isMisleading) {
+                lines.add(line);
+            }
+        }
         return new JourneyView(
                         message,
                         place.map(StationFigures.OnPartition::leader).orElse(0),
                         recording.map(record -> record.sinceMillis(partition)).orElse(null),
-                        message.delivery().stream()
-                                .map(delivery -> line(station, sequence, delivery, events, letter))
-                                .toList(),
+                        lines,
                         isDeleted)
                 .toBuilder().removedBy(removedBy).build();
     }
@@ -80,22 +94,24 @@ public final class JourneyQuery {
         }
     }
 
-    /// What is left of a deleted message; its groups are those with a recorded delivery or a dead letter.
-    private static MessagesView.Message deleted(
+    /// What is left of a deleted message. Its subject is unknown, so a group with a filter is listed only with a
+    /// recorded delivery or a dead letter.
+    private MessagesView.Message deleted(
             StationFigures station,
             int partition,
             long sequence,
             List<Recording.Noted> events,
             @Nullable DeadLetter letter) {
+        Predicate<String> hasReceived = group -> isDeadIn(letter, group)
+                || events.stream()
+                        .anyMatch(event ->
+                                event.sequence() == sequence && event.group().equals(group));
         List<MessagesView.Delivery> groups = station.groups().stream()
-                .map(GroupFigures::name)
-                .filter(group -> isDeadIn(letter, group)
-                        || events.stream()
-                                .anyMatch(event -> event.sequence() == sequence
-                                        && event.group().equals(group)))
-                .map(group -> new MessagesView.Delivery(group, "settled"))
+                .filter(group -> hasReceived.test(group.name()) || receivesAll(group, partition))
+                .map(group ->
+                        new MessagesView.Delivery(group.name(), isDeadIn(letter, group.name()) ? "dead" : "settled"))
                 .toList();
-        return new MessagesView.Message(
+        MessagesView.Message remains = new MessagesView.Message(
                 partition,
                 sequence,
                 letter == null ? 0 : letter.sentAt().toEpochMilli(),
@@ -105,6 +121,32 @@ public final class JourneyQuery {
                 "",
                 true,
                 groups);
+        List<MessagesView.Delivery> recorded =
+                messages.withDispositions(Optional.of(station), List.of(remains)).getFirst().delivery().stream()
+                        .filter(delivery -> hasReceived.test(delivery.group())
+                                || !List.of("not-recorded", "before-start").contains(delivery.dispositionOrState()))
+                        .toList();
+        return remains.toBuilder().delivery(recorded).build();
+    }
+
+    /// A dead letter outlives its groups.
+    private static List<MessagesView.Delivery> withDeletedGroups(
+            List<MessagesView.Delivery> deliveries, @Nullable DeadLetter letter) {
+        List<MessagesView.Delivery> all = new ArrayList<>(deliveries);
+        for (String group : letter == null ? List.<String>of() : letter.groups()) {
+            if (deliveries.stream().noneMatch(delivery -> delivery.group().equals(group))) {
+                all.add(new MessagesView.Delivery(group, "dead"));
+            }
+        }
+        return all;
+    }
+
+    private static boolean receivesAll(GroupFigures group, int partition) {
+        return group.partitions().stream()
+                .filter(on -> on.partition() == partition)
+                .map(GroupFigures.OnPartition::consumer)
+                .anyMatch(consumer -> consumer.filterCount() == 0
+                        || consumer.filterList().stream().anyMatch(filter -> filter.matches("[^.]+\\$[0-9]+\\.final")));
     }
 
     private static boolean isDeadIn(@Nullable DeadLetter letter, String group) {
@@ -127,7 +169,7 @@ public final class JourneyQuery {
                 events.stream().filter(event -> event.group().equals(group)).toList();
         List<Recording.Noted> ofMessage =
                 ofGroup.stream().filter(event -> event.sequence() == sequence).toList();
-        boolean isDead = isDeadIn(letter, group);
+        boolean isDead = isDeadIn(letter, group) && !DispositionQuery.supersedesDeadLetter(delivery.disposition());
         return new JourneyView.Line(
                 group,
                 members.connected(),

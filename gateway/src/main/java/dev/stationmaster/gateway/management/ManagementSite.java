@@ -120,7 +120,7 @@ public final class ManagementSite implements Site {
     public Response answer(Request request) {
         ApiEndpoint<?, ?> endpoint = router.endpointOf(request.route());
         Response response = handle(request, endpoint);
-        audit.onResponse(request, endpoint, response.status());
+        audit.onResponse(request, endpoint, response);
         return crossSite.open(response, request.head());
     }
 

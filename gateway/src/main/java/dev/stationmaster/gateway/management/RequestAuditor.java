@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.audit.AuditTrail;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.gateway.http.Request;
+import dev.stationmaster.gateway.http.Response;
 import dev.stationmaster.gateway.http.Route;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,14 +23,19 @@ final class RequestAuditor {
         this.trail = trail;
     }
 
-    /// @param status of the answer; a call that was refused changed nothing
-    void onResponse(Request request, ApiEndpoint<?, ?> endpoint, int status) {
+    /// A call that was refused changed nothing.
+    void onResponse(Request request, ApiEndpoint<?, ?> endpoint, Response response) {
+        int status = response.status();
         AuditEvent event = endpoint.audit();
         boolean isDone = status < 300;
         boolean isUnclear = status == 500 || status == 504;
         if ((isDone || isUnclear) && !event.equals(AuditEvent.NONE)) {
             trail.write(
-                    event, user(request), request.head().address().getHostAddress(), isDone, fields(request, endpoint));
+                    event,
+                    user(request),
+                    request.head().address().getHostAddress(),
+                    isDone,
+                    fields(request, endpoint, response));
         }
     }
 
@@ -41,9 +47,15 @@ final class RequestAuditor {
 
     /// Path parameters, else declared query parameters, else members of the body, which is read when the first of them
     /// is asked for.
-    private static Function<String, List<String>> fields(Request request, ApiEndpoint<?, ?> endpoint) {
+    private static Function<String, List<String>> fields(
+            Request request, ApiEndpoint<?, ?> endpoint, Response response) {
         JsonNode[] body = new JsonNode[1];
         return name -> {
+            if (name.startsWith(AuditEvent.RESPONSE)) {
+                return response.body() instanceof Response.Body.Bytes(byte[] bytes)
+                        ? values(parse(bytes), name.substring(AuditEvent.RESPONSE.length()))
+                        : List.of();
+            }
             if (request.route().path().contains("{" + name + "}")) {
                 return List.of(request.pathValue(name));
             }
@@ -52,25 +64,34 @@ final class RequestAuditor {
                 return request.query(name).stream().toList();
             }
             if (body[0] == null) {
-                body[0] = body(request);
+                body[0] = parse(request.body());
             }
-            List<String> values = new ArrayList<>();
-            JsonNode value = body[0].path(name);
-            if (value.isArray()) {
-                value.forEach(item -> values.add(item.asString("")));
-            } else if (value.isValueNode() && !value.isNull()) {
-                values.add(value.asString(""));
-            }
-            return values;
+            return values(body[0], name);
         };
     }
 
-    private static JsonNode body(Request request) {
-        if (TokenLimit.violation(request.body()).isPresent()) {
+    private static List<String> values(JsonNode body, String name) {
+        String[] path = name.split("\\.", 2);
+        List<String> values = new ArrayList<>();
+        JsonNode value = body.path(path[0]);
+        if (path.length > 1) {
+            value.forEach(item -> values.add(item.path(path[1]).asString("")));
+            return values.stream().distinct().toList();
+        }
+        if (value.isArray()) {
+            value.forEach(item -> values.add(item.asString("")));
+        } else if (value.isValueNode() && !value.isNull()) {
+            values.add(value.asString(""));
+        }
+        return values;
+    }
+
+    private static JsonNode parse(byte[] json) {
+        if (TokenLimit.violation(json).isPresent()) {
             return MissingNode.getInstance();
         }
         try {
-            return Json.mapper().readTree(request.body());
+            return Json.mapper().readTree(json);
         } catch (JacksonException _) {
             return MissingNode.getInstance();
         }

@@ -9,17 +9,38 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// The last messages of a station that are no dead letters, to compare one with.
+/// The last messages of a station that no group has failed, to compare a dead letter with.
 public final class GoodMessages {
     private static final int WANTED = 5;
     private static final int PAGE = 100;
 
-    /// After so many pages of nothing but dead letters there is no good one.
+    /// The search for an acknowledged message ends after so many pages.
     private static final int PAGES_MAX = 20;
 
     private static final int DEAD_MAX = 10_000;
+
+    private static final Set<String> FAILURES = Set.of(
+            "dead",
+            "dead-lettered",
+            "resent",
+            "republished",
+            "dropped",
+            "dead-letter-expired",
+            "forwarded",
+            "discarded");
+
+    /// A message that its groups have only skipped or lost is never an example.
+    private static final List<Predicate<Message>> PREFERENCES = List.of(
+            any("acknowledged").and(message -> dispositions(message).allMatch("acknowledged"::equals)),
+            any("acknowledged"),
+            any("not-recorded"),
+            any("waiting")
+                    .or(any("inflight"))
+                    .or(message -> dispositions(message).allMatch("before-start"::equals)));
 
     private final MessagesQuery messages;
     private final DeadLetterStore letters;
@@ -29,29 +50,39 @@ public final class GoodMessages {
         this.letters = letters;
     }
 
-    /// Whole, newest first. Those that all groups are through with come before others, which may yet be refused.
+    /// Whole, newest first. Those that all groups have acknowledged come first, then those that any group has; the
+    /// others may yet be rejected.
     public List<LetterComparison.Good> of(String station) throws InterruptedException {
         Set<MessagePlace> dead = letters.list(DeadLetterStore.Filter.ofStation(station, DEAD_MAX, 0)).stream()
                 .map(letter -> new MessagePlace(letter.partition(), letter.sequence()))
                 .collect(Collectors.toSet());
+        List<Message> candidates = new ArrayList<>();
         String from = "newest";
-        for (int page = 0; page < PAGES_MAX && from != null; page++) {
+        for (int page = 0;
+                page < PAGES_MAX && from != null && candidates.stream().noneMatch(any("acknowledged"));
+                page++) {
             MessagesView view = messages.page(station, 0, from, PAGE, "", Duration.ZERO);
-            List<Message> alive = view.messages().stream()
+            view.messages().stream()
                     .filter(message -> !dead.contains(new MessagePlace(message.partition(), message.sequence())))
-                    .toList();
-            if (!alive.isEmpty()) {
-                List<Message> settled =
-                        alive.stream().filter(GoodMessages::isSettled).toList();
-                return whole(station, settled.isEmpty() ? alive : settled);
-            }
+                    .filter(message -> dispositions(message).noneMatch(FAILURES::contains))
+                    .forEach(candidates::add);
             from = view.next();
         }
-        return List.of();
+        return whole(
+                station,
+                PREFERENCES.stream()
+                        .map(preferred -> candidates.stream().filter(preferred).toList())
+                        .filter(found -> !found.isEmpty())
+                        .findFirst()
+                        .orElse(List.of()));
     }
 
-    private static boolean isSettled(Message message) {
-        return message.delivery().stream().allMatch(delivery -> delivery.state().equals("settled"));
+    private static Predicate<Message> any(String disposition) {
+        return message -> dispositions(message).anyMatch(disposition::equals);
+    }
+
+    private static Stream<String> dispositions(Message message) {
+        return message.delivery().stream().map(MessagesView.Delivery::dispositionOrState);
     }
 
     private List<LetterComparison.Good> whole(String station, List<Message> found) throws InterruptedException {

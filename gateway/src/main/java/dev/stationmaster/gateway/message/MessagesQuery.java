@@ -50,6 +50,7 @@ public final class MessagesQuery {
     private final MetadataStores metadata;
     private final MessageSender sender;
     private final PassedOverMessages passedOver;
+    private final RecordedDispositions dispositions;
     private final DeliveredKeys keys;
 
     public MessagesQuery(
@@ -61,6 +62,7 @@ public final class MessagesQuery {
             MetadataStores metadata) {
         this.sender = new MessageSender(link, stations, schemas);
         this.passedOver = new PassedOverMessages(link);
+        this.dispositions = new RecordedDispositions(link);
         this.keys = new DeliveredKeys(link, stations, schemas);
         this.stations = stations;
         this.browser = browser;
@@ -109,7 +111,7 @@ public final class MessagesQuery {
         FieldReader fields =
                 new FieldReader(schemas, isFollowing && !page.messages().isEmpty() ? stations.get(name) : station);
         return new MessagesView(
-                passedOver.correct(
+                withDispositions(
                         figures,
                         page.messages().stream()
                                 .map(message -> view(station.name(), message, fields, figures, dead))
@@ -129,7 +131,7 @@ public final class MessagesQuery {
         FieldReader fields = new FieldReader(schemas, station);
         Optional<StationFigures> figures = watch.look().station(station.name());
         return new MessagesView(
-                passedOver.correct(
+                withDispositions(
                         figures,
                         selected.stream()
                                 .map(message -> view(station.name(), message, fields, figures, dead))
@@ -175,7 +177,15 @@ public final class MessagesQuery {
         Optional<StationFigures> figures = watch.look().station(station.name());
         MessagesView.Message view =
                 view(station.name(), message, new FieldReader(schemas, station), figures, dead(station.name()));
-        return passedOver.correct(figures, List.of(view)).getFirst();
+        return withDispositions(figures, List.of(view)).getFirst();
+    }
+
+    /// Replaces the states that the groups' positions suggest with what their leaders have on record.
+    public List<MessagesView.Message> withDispositions(
+            Optional<StationFigures> figures, List<MessagesView.Message> messages) {
+        return passedOver.correct(
+                figures,
+                figures.map(station -> dispositions.addTo(station, messages)).orElse(messages));
     }
 
     public DeliveredKeys keys() {

@@ -20,7 +20,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Tells the messages that wait behind their key or a higher priority from those in flight. Both lie between the ack
-/// floor and the delivered mark, so only the leader knows. Thread-safe.
+/// floor and the delivered mark, so only the leader knows. It corrects only messages for which a leader of an
+/// earlier release has reported no disposition. Thread-safe.
 record PassedOverMessages(BrokerLink link) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final String IN_FLIGHT = "inflight";
@@ -77,10 +78,13 @@ record PassedOverMessages(BrokerLink link) {
     private static MessagesView.Message withStates(MessagesView.Message message, Map<Place, String> states) {
         return message.toBuilder()
                 .delivery(message.delivery().stream()
-                        .map(old -> new MessagesView.Delivery(
-                                old.group(),
-                                states.getOrDefault(
-                                        new Place(old.group(), message.partition(), message.sequence()), old.state())))
+                        .map(old -> old.disposition() != null
+                                ? old
+                                : new MessagesView.Delivery(
+                                        old.group(),
+                                        states.getOrDefault(
+                                                new Place(old.group(), message.partition(), message.sequence()),
+                                                old.state())))
                         .toList())
                 .build();
     }

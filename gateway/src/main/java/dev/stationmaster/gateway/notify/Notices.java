@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes notices, and one of several.
 final class Notices {
-    private static final int DISCONNECTIONS_LENGTH_MAX = 1_000;
+    private static final int MERGED_LENGTH_MAX = 1_000;
 
     private Notices() {}
 
@@ -107,7 +107,7 @@ final class Notices {
     static Notice disconnections(@Nullable String station, String text, long atMillis) {
         return new Notice(
                 NoticeKind.DISCONNECTIONS,
-                ChatText.truncate(text, DISCONNECTIONS_LENGTH_MAX),
+                ChatText.truncate(text, MERGED_LENGTH_MAX),
                 false,
                 atMillis,
                 station,
@@ -152,7 +152,12 @@ final class Notices {
                 former.text().contains(newer.text())
                         ? former
                         : disconnections(newer.station(), former.text() + ". " + newer.text(), newer.atMillis());
-            case LAG, UNREAD, NODES, MAJORITY, TEST -> newer;
+            // Those without a group are reports of separate deletions, not running totals.
+            case UNREAD ->
+                newer.group() != null || newer.station() == null
+                        ? newer
+                        : newer.withText(ChatText.truncate(former.text() + ". " + newer.text(), MERGED_LENGTH_MAX));
+            case LAG, NODES, MAJORITY, TEST -> newer;
         };
     }
 

@@ -148,8 +148,7 @@ public final class LossPreviews {
             return atLeast;
         }
         // Only the leader knows which messages a filter selects, and which are in flight.
-        ConsumerReset skip =
-                new ConsumerReset(backlog.consumer(), ConsumerReset.To.SEQUENCE, cut.keptFrom(), null, true);
+        ConsumerReset skip = ConsumerReset.countingBacklogBefore(backlog.consumer(), cut.keptFrom());
         byte[] reply = link.request(ConsumerReset.SUBJECTS + stored.partition().stream(), Json.bytes(skip), TIMEOUT);
         return Math.max(atLeast, Json.read(reply, ConsumerReset.Reply.class).skipped());
     }

@@ -16,6 +16,9 @@ final class ExpiryForecast {
     private static final double HORIZON_SECONDS = (double) Duration.ofDays(1).toSeconds();
     private static final double USED_MIN = 0.5;
 
+    /// An oldest message that has stayed for this share of the age limit is not about to be read.
+    private static final double STUCK_MIN = 0.25;
+
     /// A backlog this close to a count or byte limit is at risk from the next burst, also while nothing arrives.
     private static final double NEARLY_FULL = 0.9;
 
@@ -28,7 +31,11 @@ final class ExpiryForecast {
     /// Messages per second.
     private record Flow(double stored, double acknowledged, long atNanos) {}
 
+    /// Since when a partition's oldest unsettled message has been the same.
+    private record Oldest(long storedMillis, long sinceNanos) {}
+
     private final Map<Integer, Flow> flows = new HashMap<>();
+    private final Map<Integer, Oldest> oldestByPartition = new HashMap<>();
     private volatile @Nullable UnreadExpiry latest;
 
     Optional<UnreadExpiry> latest() {
@@ -55,8 +62,13 @@ final class ExpiryForecast {
                     || on.consumer().lag() == 0) {
                 continue;
             }
-            OptionalDouble seconds =
-                    new UnreadBacklog(stream, on.consumer(), oldest, flow).secondsLeft(facts, sample.atMillis());
+            Oldest known = oldestByPartition.merge(
+                    on.partition(),
+                    new Oldest(oldest, sample.atNanos()),
+                    (former, next) -> former.storedMillis() == next.storedMillis() ? former : next);
+            double unchangedSeconds = (sample.atNanos() - known.sinceNanos()) / 1e9;
+            OptionalDouble seconds = new UnreadBacklog(stream, on.consumer(), oldest, unchangedSeconds, flow)
+                    .secondsLeft(facts, sample.atMillis());
             if (seconds.isPresent()) {
                 messages += on.consumer().lag();
                 first = Math.min(first, seconds.getAsDouble());
@@ -88,7 +100,14 @@ final class ExpiryForecast {
     }
 
     /// The unread messages of one partition, assumed to be evenly spread in time and size.
-    private record UnreadBacklog(GroupStats.Stream stream, GroupStats.Consumer consumer, long oldestMillis, Flow flow) {
+    ///
+    /// @param unchangedSeconds for how long the oldest of them has been the oldest
+    private record UnreadBacklog(
+            GroupStats.Stream stream,
+            GroupStats.Consumer consumer,
+            long oldestMillis,
+            double unchangedSeconds,
+            Flow flow) {
         /// Empty if they are not at risk; infinite if they are, but the time is unknown.
         OptionalDouble secondsLeft(StationsReply.Station station, long nowMillis) {
             double limit = (double) station.retentionValue();
@@ -113,12 +132,14 @@ final class ExpiryForecast {
             double left = Math.max(0, limitSeconds - age);
             // A node that does not report the time of its newest message counts as still receiving.
             double span = stream.lastTs() == 0 ? age : Math.max(0, stream.lastTs() - oldestMillis) / 1000.0;
-            boolean isReadInTime = flow.acknowledged() * (left + span) >= consumer.lag();
+            // Behind a blocked key or a backoff, the oldest message stays while others are acknowledged.
+            double acknowledged = unchangedSeconds >= STUCK_MIN * limitSeconds ? 0 : flow.acknowledged();
+            boolean isReadInTime = acknowledged * (left + span) >= consumer.lag();
             if (age < USED_MIN * limitSeconds || isReadInTime) {
                 return OptionalDouble.empty();
             }
             // Reading moves the oldest unread message forward by this many seconds each second.
-            double progress = flow.acknowledged() * span / consumer.lag();
+            double progress = acknowledged * span / consumer.lag();
             return withinHorizon(left / (1 - progress));
         }
 

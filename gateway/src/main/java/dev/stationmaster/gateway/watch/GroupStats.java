@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.watch;
 import dev.stationmaster.engine.contract.DeliveryStats;
 import dev.stationmaster.engine.contract.KeyOrderStatus;
 import dev.stationmaster.engine.message.DeliveryPolicy;
+import dev.stationmaster.gateway.contract.DispositionCounts;
 import dev.stationmaster.gateway.contract.RemovalCounts;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -277,7 +278,33 @@ public record GroupStats(
             long inFlight,
             long deadLettered,
             RemovalCounts removed,
-            long lastRemovedTs) {}
+            long lastRemovedTs,
+            @Nullable DispositionCounts dispositions) {
+
+        /// Without `dispositions`.
+        public Ledger(
+                long sinceTs,
+                boolean sinceCreation,
+                long offered,
+                long acknowledged,
+                long waiting,
+                long inFlight,
+                long deadLettered,
+                RemovalCounts removed,
+                long lastRemovedTs) {
+            this(
+                    sinceTs,
+                    sinceCreation,
+                    offered,
+                    acknowledged,
+                    waiting,
+                    inFlight,
+                    deadLettered,
+                    removed,
+                    lastRemovedTs,
+                    null);
+        }
+    }
 
     /// The mean ack time of one connection, which may have closed since.
     ///

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.watch;
 
+import dev.stationmaster.gateway.contract.DispositionCounts;
 import dev.stationmaster.gateway.contract.GroupLedger;
 import dev.stationmaster.gateway.contract.RemovalCause;
 import dev.stationmaster.gateway.contract.RemovalCounts;
@@ -40,7 +41,12 @@ public final class Ledgers {
                 total(known, GroupStats.Ledger::deadLettered),
                 known.stream().map(GroupStats.Ledger::removed).reduce(RemovalCounts.NONE, RemovalCounts::plus),
                 lastRemoved == 0 ? null : (Long) lastRemoved,
-                group.isPartial() || known.size() < group.partitions().size()));
+                group.isPartial() || known.size() < group.partitions().size(),
+                known.stream()
+                        .map(GroupStats.Ledger::dispositions)
+                        .filter(Objects::nonNull)
+                        .reduce(DispositionCounts::plus)
+                        .orElse(null)));
     }
 
     /// Empty if none are known.

@@ -26,8 +26,9 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells of clients that come and go, and of new dead letters: the brokers write them to the database, and this looks
-/// for a change every second. Apart from [Watch], which must not wait for a database that is away.
+/// Tells of clients that come and go, of new dead letters and of [ReportedDeletions]: the brokers write them to the
+/// database, and this looks for a change every second. Apart from [Watch], which must not wait for a database that is
+/// away.
 ///
 /// One thread, `row-watch`, does it all.
 public final class RowWatch implements AutoCloseable {
@@ -144,12 +145,14 @@ public final class RowWatch implements AutoCloseable {
         List<DeadLetter> letters = metadata.deadLetters().list(DeadLetterStore.Filter.ofAll(DEAD_LETTERS_MAX, 0));
         long highest = letters.stream().mapToLong(DeadLetter::id).max().orElse(0);
         checkForOlderDatabase(highest);
+        ReportedDeletions deletions = ReportedDeletions.read(
+                metadata.audit(), seen.map(SeenRows::auditEntry).orElse(null), nowMillis);
         SeenRows now = new SeenRows(
-                clients, Math.max(highest, seen.map(SeenRows::deadLetter).orElse(0L)));
+                clients, Math.max(highest, seen.map(SeenRows::deadLetter).orElse(0L)), deletions.newestId());
         if (seen.isPresent() && seen.get().equals(now) && newLetters.isEmpty()) {
             return;
         }
-        List<NewEvent> found = new ArrayList<>();
+        List<NewEvent> found = new ArrayList<>(deletions.events());
         seen.ifPresent(former -> {
             TreeSet<String> places = new TreeSet<>(former.clients().keySet());
             places.addAll(clients.keySet());

@@ -44,7 +44,7 @@ class AuditTrailTest {
     void tellsInWordsWhatWasDoneToWhat() {
         write(ClusterEndpoints.CHANGE_NODE, true, Map.of("node", List.of("3"), "action", List.of("kill")));
         write(CompatStationEndpoints.DELETE, true, Map.of("station_names", List.of("a", "b")));
-        write(DeadLetterEndpoints.DROP, true, Map.of("ids", List.of("1", "2", "3")));
+        write(DeadLetterEndpoints.DROP, true, Map.of("response.dropped", List.of("3")));
         assertThat(messages())
                 .containsExactly("Dropped 3 dead letters", "Deleted station b", "Deleted station a", "Node 3: kill");
         ActivityView.Entry kill = trail.list(Long.MAX_VALUE, 100).entries().getLast();

@@ -2,6 +2,8 @@ package dev.stationmaster.gateway.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.gateway.contract.EventKind;
+import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.contract.Notice;
 import dev.stationmaster.gateway.contract.NoticeKind;
 import java.util.ArrayList;
@@ -44,6 +46,16 @@ class BacklogTest {
         }
         assertThat(told(1_000, 180_000))
                 .containsExactly("60000 50 new dead letters in orders, group billing: card unknown");
+    }
+
+    @Test
+    void reportsOfSeparateDeletionsDoNotReplaceEachOther() {
+        for (String text : List.of("first", "second")) {
+            backlog.add(Notices.unread(
+                    new EventView(1, NOW, EventKind.UNREAD_REMOVED, text, EventView.About.station("orders"), null)));
+        }
+
+        assertThat(told(0, 1_000)).containsExactly("0 first. second");
     }
 
     @Test

@@ -18,6 +18,17 @@ class ExpiryForecastTest {
     private final SimulatedStation.Group group = station.group("archive");
 
     @Test
+    void anOldestMessageThatStaysIsAtRiskWhileOthersAreAcknowledged() {
+        station.retention(AGE, 40);
+        for (int second = 1; second <= 25; second++) {
+            group.backlog(15, second * 1000L);
+            station.poll();
+        }
+
+        assertThat(station.status("archive").diagnosis().expiry()).isNotNull();
+    }
+
+    @Test
     void aStoppedGroupIsWarnedOnceHalfOfTheRetentionIsUsed() {
         station.retention(AGE, 3600);
         stop();

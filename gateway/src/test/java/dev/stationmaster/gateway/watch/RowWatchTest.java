@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.events.Events;
+import dev.stationmaster.metadata.AuditEntry;
 import dev.stationmaster.metadata.Client;
 import dev.stationmaster.metadata.ClientType;
 import dev.stationmaster.metadata.ConsumerMember;
@@ -13,9 +14,11 @@ import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.NewDeadLetter;
 import dev.stationmaster.metadata.OlderDatabase;
 import dev.stationmaster.metadata.Producer;
+import dev.stationmaster.metadata.UnreadReports;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +79,17 @@ class RowWatchTest {
         return events.newest(100, event -> event.number() > before).stream()
                 .map(EventView::text)
                 .toList();
+    }
+
+    @Test
+    void aReportedDeletionBecomesOneEventEvenIfNoGatewayRan() {
+        texts(() -> {});
+        metadata.audit().addAll(List.of(UnreadReports.removed("orders", true, "5 messages are gone", NOW)));
+        metadata.audit()
+                .addAll(Collections.nCopies(100, new AuditEntry(0, "", "other", "", "Changed", "root", "", NOW)));
+
+        assertThat(texts(() -> {}, () -> {})).containsExactly("5 messages are gone");
+        assertThat(texts(() -> {})).isEmpty();
     }
 
     @Test
