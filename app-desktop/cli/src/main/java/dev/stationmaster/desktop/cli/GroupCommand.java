@@ -13,6 +13,7 @@ import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.endpoint.ApiCall;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
+import java.io.Console;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -158,9 +159,17 @@ final class GroupCommand extends CommandGroup {
             @Option(names = "--partition", paramLabel = "N", description = "Reset only this partition (default: all).")
                     @Nullable
                     Integer partition,
-            @Option(names = "--dry-run", description = "Show the effect, without resetting.") boolean dryRun) {
+            @Option(names = "--dry-run", description = "Show the effect, without resetting.") boolean dryRun,
+            @Option(names = "--yes", description = "On a terminal, do not ask before a reset that deletes messages.")
+                    boolean yes) {
         GroupReset reset = target.of(station, groups, partition, dryRun);
         try (ApiClient api = remote.connect()) {
+            Console terminal = dryRun || yes || remote.json() ? null : System.console();
+            if (terminal != null && terminal.isTerminal()) {
+                confirm(
+                        terminal,
+                        api.send(GroupEndpoints.RESET.call().body(target.of(station, groups, partition, true))));
+            }
             JsonNode reply = api.json(GroupEndpoints.RESET.call().body(reset));
             if (remote.json()) {
                 Output.stdout().printJson(reply);
@@ -177,6 +186,17 @@ final class GroupCommand extends CommandGroup {
             }
         }
         return 0;
+    }
+
+    private static void confirm(Console terminal, GroupReset.Done preview) {
+        if (preview.losses().stream().allMatch(loss -> loss.deleted() == 0)) {
+            return;
+        }
+        LossText.ofReset(preview).forEach(Output.stdout()::println);
+        String answer = terminal.readLine("Reset and delete these messages? [y/N] ");
+        if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+            throw ClusterException.failed("SM-STOPPED", "The reset was canceled; nothing has changed");
+        }
     }
 
     @Command(name = "undo", mixinStandardHelpOptions = true, description = "Undo a reset made within the last hour.")

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.i18n.DispositionText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupAdvice;
 import dev.stationmaster.desktop.i18n.GroupWords;
@@ -17,6 +18,7 @@ import dev.stationmaster.gateway.contract.RemovalCause;
 import dev.stationmaster.gateway.contract.UnreadExpiry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -176,8 +178,13 @@ final class GroupOutput {
                 LEDGER_ROW.formatted("= acknowledged", ledger.acknowledged()),
                 LEDGER_ROW.formatted("+ waiting", ledger.waiting()),
                 LEDGER_ROW.formatted("+ in flight", ledger.inFlight()),
-                LEDGER_ROW.formatted("+ dead-lettered", ledger.deadLettered()),
-                LEDGER_ROW.formatted("+ removed unread", ledger.removed().total())));
+                LEDGER_ROW.formatted("+ dead-lettered", ledger.deadLettered())));
+        DispositionText.deadLetterEnds(ledger)
+                .forEach(end -> lines.add(LEDGER_ROW.formatted("    " + end.label(), end.messages())));
+        DispositionText.otherTerms(ledger)
+                .forEach(term ->
+                        lines.add(LEDGER_ROW.formatted("+ " + term.label().toLowerCase(Locale.ROOT), term.messages())));
+        lines.add(LEDGER_ROW.formatted("+ removed unread", ledger.removed().total()));
         for (RemovalCause cause : ledger.removed().causes()) {
             lines.add(LEDGER_ROW.formatted(
                     "    " + UnreadText.cause(cause), ledger.removed().count(cause)));

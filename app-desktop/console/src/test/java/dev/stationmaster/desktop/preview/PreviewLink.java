@@ -679,8 +679,12 @@ public class PreviewLink implements ConsoleLink {
                     false,
                     List.of(
                             new MessagesView.Delivery("audit", "waiting"),
-                            new MessagesView.Delivery("billing", i < 4 ? "inflight" : i == 9 ? "dead" : "settled"),
-                            new MessagesView.Delivery("mailer", i < 2 ? "inflight" : "settled")),
+                            new MessagesView.Delivery(
+                                    "billing",
+                                    i < 4 ? "inflight" : i == 9 ? "dead" : "settled",
+                                    i < 4 ? "inflight" : "acknowledged"),
+                            new MessagesView.Delivery(
+                                    "mailer", i < 2 ? "inflight" : "settled", i < 2 ? "inflight" : "acknowledged")),
                     StationsView.isStream(station) ? "orders." + regions[i % 3] + ".new" : "",
                     null));
         }

@@ -7,11 +7,13 @@ import dev.stationmaster.desktop.control.FlowChart;
 import dev.stationmaster.desktop.control.FlowChart.Branch;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PlainScroll;
+import dev.stationmaster.desktop.i18n.DispositionText;
 import dev.stationmaster.desktop.i18n.UnreadText;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.gateway.contract.GroupLedger;
 import dev.stationmaster.gateway.contract.RemovalCounts;
+import java.util.ArrayList;
 import java.util.List;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
@@ -63,11 +65,17 @@ final class LedgerPane {
         List<FlowChart.Part> causes = removed.causes().stream()
                 .map(cause -> new FlowChart.Part(UnreadText.cause(cause), removed.count(cause)))
                 .toList();
-        return List.of(
+        List<FlowChart.Part> ends = DispositionText.deadLetterEnds(ledger).stream()
+                .map(end -> new FlowChart.Part(end.label(), end.messages()))
+                .toList();
+        List<Branch> branches = new ArrayList<>(List.of(
                 new Branch(t("ledger.acknowledged"), ledger.acknowledged(), "ok", List.of()),
                 new Branch(t("ledger.in-flight"), ledger.inFlight(), "accent", List.of()),
                 new Branch(t("ledger.waiting"), ledger.waiting(), "muted", List.of()),
-                new Branch(t("ledger.dead-lettered"), ledger.deadLettered(), "warn", List.of()),
-                new Branch(t("ledger.removed"), removed.total(), "bad", causes));
+                new Branch(t("ledger.dead-lettered"), ledger.deadLettered(), "warn", ends)));
+        DispositionText.otherTerms(ledger)
+                .forEach(term -> branches.add(new Branch(term.label(), term.messages(), "warn", List.of())));
+        branches.add(new Branch(t("ledger.removed"), removed.total(), "bad", causes));
+        return branches;
     }
 }

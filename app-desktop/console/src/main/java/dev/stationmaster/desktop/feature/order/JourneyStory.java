@@ -2,19 +2,23 @@ package dev.stationmaster.desktop.feature.order;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.control.DeliveryMarks;
 import dev.stationmaster.desktop.control.JourneyChart.Line;
 import dev.stationmaster.desktop.control.JourneyChart.Stop;
+import dev.stationmaster.desktop.i18n.DispositionText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.theme.Palette;
 import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.JourneyView.Step;
 import dev.stationmaster.gateway.contract.JourneyView.What;
+import dev.stationmaster.gateway.contract.MessagesView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The journey of a message as chart lines, table rows and a summary.
 final class JourneyStory {
@@ -62,17 +66,26 @@ final class JourneyStory {
                     Palette.groupToken(lines.size()),
                     stops(line)));
         }
+        for (JourneyView.Line line : neverDelivered().toList()) {
+            lines.add(new Line(GroupLabel.of(line.group()), "", Palette.groupToken(lines.size()), stops(line)));
+        }
         return lines;
+    }
+
+    /// The groups that have a disposition of a removed message, but no line.
+    private Stream<JourneyView.Line> neverDelivered() {
+        return view.message().delivery().stream()
+                .filter(delivery -> view.deleted()
+                        && view.groups().stream().noneMatch(line -> line.group().equals(delivery.group())))
+                .map(delivery -> new JourneyView.Line(delivery.group(), 0, delivery.state(), List.of()));
     }
 
     private List<Stop> stops(JourneyView.Line line) {
         List<Step> steps = line.steps();
+        String disposition = disposition(line);
+        Stop end = new Stop(DispositionText.of(disposition), "", DeliveryMarks.tone(disposition), true);
         if (steps.isEmpty()) {
-            return List.of(new Stop(
-                    t("messages.state." + line.state()),
-                    line.state().equals("waiting") ? "" : t("journey.not.recorded"),
-                    line.state().equals("settled") ? "ok" : "faint",
-                    true));
+            return List.of(end);
         }
         List<Stop> stops = new ArrayList<>();
         boolean isHeld = true;
@@ -97,7 +110,37 @@ final class JourneyStory {
             }
             isHeld = isDelivery;
         }
+        boolean isEndShown =
+                disposition.equals("acknowledged") && steps.getLast().what() == What.ACKED;
+        if (line.state().equals("settled") && !disposition.equals("not-recorded") && !isEndShown) {
+            stops.add(end);
+        }
         return stops;
+    }
+
+    private String disposition(JourneyView.Line line) {
+        return view.message().delivery().stream()
+                .filter(delivery -> delivery.group().equals(line.group())
+                        && delivery.state().equals(line.state()))
+                .findFirst()
+                .orElseGet(() -> new MessagesView.Delivery(line.group(), line.state()))
+                .dispositionOrState();
+    }
+
+    /// For a group that is finished with the message, but has not simply acknowledged it.
+    private Optional<Summary> outcome(JourneyView.Line line) {
+        String disposition = disposition(line);
+        if (!line.state().equals("settled")
+                || List.of("acknowledged", "not-recorded", "before-start", "removed")
+                        .contains(disposition)) {
+            return Optional.empty();
+        }
+        String tone = DeliveryMarks.tone(disposition);
+        return Optional.of(new Summary(
+                line.group(),
+                List.of("bad", "warn").contains(tone) ? tone : "plain",
+                t("journey.badge.outcome"),
+                t("journey.summary.outcome", GroupLabel.of(line.group()), DispositionText.of(disposition))));
     }
 
     /// Leaders record no event for an expired ack wait: it shows as a delivery that the next attempt follows directly.
@@ -158,11 +201,14 @@ final class JourneyStory {
         return step.reason().isEmpty() ? delivery : delivery + ": " + step.reason();
     }
 
-    /// Empty if the message is stored, and no group has a dead letter or a redelivery.
+    /// Empty if the message is stored, and no group has a dead letter, another failure or a redelivery.
     Optional<Summary> summary() {
         return view.groups().stream()
                 .flatMap(line -> deadLetter(line).stream())
                 .findFirst()
+                .or(() -> Stream.concat(view.groups().stream(), neverDelivered())
+                        .flatMap(line -> outcome(line).stream())
+                        .findFirst())
                 .or(() -> view.groups().stream()
                         .flatMap(line -> redelivery(line).stream())
                         .findFirst())

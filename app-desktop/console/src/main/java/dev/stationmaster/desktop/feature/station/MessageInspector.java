@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.station;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Card;
+import dev.stationmaster.desktop.control.DeliveryMarks;
 import dev.stationmaster.desktop.control.Drawing;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.HeaderRow;
@@ -13,6 +14,7 @@ import dev.stationmaster.desktop.control.PayloadSchemas;
 import dev.stationmaster.desktop.control.PayloadView;
 import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.TabStrip;
+import dev.stationmaster.desktop.i18n.DispositionText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.task.TaskRunner;
@@ -262,10 +264,10 @@ final class MessageInspector {
         for (Delivery group : message.delivery()) {
             delivery.getChildren()
                     .add(step(
-                            DeliveryMarks.glyph(group.state()),
-                            DeliveryMarks.tone(group.state()),
+                            DeliveryMarks.glyph(group.dispositionOrState()),
+                            DeliveryMarks.tone(group.dispositionOrState()),
                             GroupLabel.of(group.group()),
-                            t("messages.state." + group.state())));
+                            DispositionText.of(group.dispositionOrState())));
         }
         if (message.delivery().isEmpty()) {
             delivery.getChildren().add(Labels.text(t("map.no.groups"), "faint"));

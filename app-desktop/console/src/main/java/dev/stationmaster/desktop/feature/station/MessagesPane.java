@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.DataTable;
+import dev.stationmaster.desktop.control.DeliveryMarks;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Inspected;
@@ -12,6 +13,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.VisibleText;
+import dev.stationmaster.desktop.i18n.DispositionText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
@@ -400,11 +402,14 @@ final class MessagesPane {
         StringBuilder words = new StringBuilder();
         for (Delivery group : message.delivery()) {
             marks.getChildren()
-                    .add(new Icon(DeliveryMarks.glyph(group.state()), 11, "tone-" + DeliveryMarks.tone(group.state())));
+                    .add(new Icon(
+                            DeliveryMarks.glyph(group.dispositionOrState()),
+                            11,
+                            "tone-" + DeliveryMarks.tone(group.dispositionOrState())));
             words.append(words.isEmpty() ? "" : ", ")
                     .append(GroupLabel.of(group.group()))
                     .append(' ')
-                    .append(t("messages.state." + group.state()));
+                    .append(DispositionText.of(group.dispositionOrState()));
         }
         cell.setGraphic(marks);
         cell.setAccessibleText(words.toString());

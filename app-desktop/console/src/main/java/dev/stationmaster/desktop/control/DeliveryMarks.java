@@ -1,0 +1,26 @@
+package dev.stationmaster.desktop.control;
+
+/// The mark of each disposition that a message can have in a group.
+public final class DeliveryMarks {
+    private DeliveryMarks() {}
+
+    public static Glyph glyph(String disposition) {
+        return switch (tone(disposition)) {
+            case "ok" -> Glyph.DOT;
+            case "accent" -> Glyph.HALF;
+            case "bad" -> Glyph.CROSS;
+            case "warn" -> Glyph.TRIANGLE;
+            default -> Glyph.RING;
+        };
+    }
+
+    public static String tone(String disposition) {
+        return switch (disposition) {
+            case "acknowledged", "resent" -> "ok";
+            case "inflight", "saved", "republished" -> "accent";
+            case "dead", "dead-lettered", "dropped", "dead-letter-expired", "forwarded", "discarded" -> "bad";
+            case "skipped", "removed", "expired" -> "warn";
+            default -> "faint";
+        };
+    }
+}

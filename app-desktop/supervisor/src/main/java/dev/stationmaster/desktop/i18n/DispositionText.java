@@ -1,0 +1,67 @@
+package dev.stationmaster.desktop.i18n;
+
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.gateway.contract.DispositionCounts;
+import dev.stationmaster.gateway.contract.GroupLedger;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Describes what became of messages in a consumer group, for the console and the command line.
+public final class DispositionText {
+    private static final List<String> KNOWN = List.of(
+            "waiting",
+            "inflight",
+            "dead",
+            "acknowledged",
+            "dead-lettered",
+            "resent",
+            "republished",
+            "dropped",
+            "dead-letter-expired",
+            "forwarded",
+            "discarded",
+            "saved",
+            "skipped",
+            "removed",
+            "expired",
+            "before-start",
+            "not-recorded");
+
+    /// A row of a ledger.
+    public record Term(String label, long messages) {}
+
+    private DispositionText() {}
+
+    /// One of a later release is shown as it is.
+    public static String of(String disposition) {
+        return KNOWN.contains(disposition) ? t("messages.state." + disposition) : disposition;
+    }
+
+    /// The terms that most groups do not have, unless they are zero.
+    public static List<Term> otherTerms(GroupLedger ledger) {
+        DispositionCounts counts = ledger.dispositions();
+        return counts == null
+                ? List.of()
+                : positive(
+                        new Term(t("ledger.forwarded"), counts.forwarded()),
+                        new Term(t("ledger.discarded"), counts.discarded()),
+                        new Term(t("ledger.saved"), counts.saved()));
+    }
+
+    /// How the dead letters have ended, as far as they have.
+    public static List<Term> deadLetterEnds(GroupLedger ledger) {
+        DispositionCounts counts = ledger.dispositions();
+        return counts == null
+                ? List.of()
+                : positive(
+                        new Term(t("ledger.end.resent"), counts.resent()),
+                        new Term(t("ledger.end.republished"), counts.republished()),
+                        new Term(t("ledger.end.dropped"), counts.dropped()),
+                        new Term(t("ledger.end.expired"), counts.expired()));
+    }
+
+    private static List<Term> positive(Term... terms) {
+        return Stream.of(terms).filter(term -> term.messages() > 0).toList();
+    }
+}
