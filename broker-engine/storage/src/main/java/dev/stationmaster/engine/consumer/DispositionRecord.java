@@ -6,7 +6,9 @@ import dev.stationmaster.engine.message.Disposition;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /// The latest disposition of each message that has left one consumer's backlog (architecture.md#dispositions). Only
 /// the exceptions are kept: a settled message without one was acknowledged. Ranges include both ends, and may cover
@@ -19,6 +21,7 @@ public final class DispositionRecord {
     private static final int SESSION_RANGES_MAX = 64;
 
     private static final int RANGE_HEAP_BYTES = 104;
+    private static final List<Disposition> COUNTED = List.of(Disposition.values());
     private static final List<Disposition> DEAD_LETTER_ENDS = List.of(
             Disposition.RESENT,
             Disposition.REPUBLISHED,
@@ -27,7 +30,7 @@ public final class DispositionRecord {
             Disposition.DISCARDED);
 
     private final DispositionRanges exceptions = new DispositionRanges();
-    private final long[] counts = new long[Disposition.values().length];
+    private final Map<Disposition, Long> counts = new EnumMap<>(Disposition.class);
 
     /// Below this sequence, a message without an exception is not known to be acknowledged.
     private long recordedFrom;
@@ -62,7 +65,7 @@ public final class DispositionRecord {
 
     /// How many messages were forwarded, discarded or saved, or how many dead letters had that end.
     public long count(Disposition disposition) {
-        return counts[disposition.ordinal()];
+        return counts.getOrDefault(disposition, 0L);
     }
 
     long gapBefore(long sequence) {
@@ -88,7 +91,7 @@ public final class DispositionRecord {
     }
 
     void onSettled(long sequence, Disposition disposition) {
-        counts[disposition.ordinal()]++;
+        counts.merge(disposition, 1L, Long::sum);
         put(sequence, sequence, disposition);
     }
 
@@ -132,7 +135,7 @@ public final class DispositionRecord {
             put(part.first(), part.last(), end);
             messages += part.last() - part.first() + 1;
         }
-        counts[(isUndo ? Disposition.DROPPED : end).ordinal()] += isUndo ? -messages : messages;
+        counts.merge(isUndo ? Disposition.DROPPED : end, isUndo ? -messages : messages, Long::sum);
         return messages;
     }
 
@@ -152,9 +155,9 @@ public final class DispositionRecord {
     void write(DataOutput out) throws IOException {
         Fields.writeCount(out, recordedFrom);
         Fields.writeCount(out, disposedThrough);
-        Fields.writeCount(out, counts.length);
-        for (long count : counts) {
-            Fields.writeCount(out, count);
+        Fields.writeCount(out, COUNTED.size());
+        for (Disposition disposition : COUNTED) {
+            Fields.writeCount(out, count(disposition));
         }
         DispositionRanges.write(out, exceptions.entries());
     }
@@ -162,9 +165,8 @@ public final class DispositionRecord {
     static DispositionRecord read(DataInput in) throws IOException {
         DispositionRecord record = new DispositionRecord(Fields.readCount(in));
         record.disposedThrough = Fields.readCount(in);
-        int dispositions = Fields.readSize(in, record.counts.length);
-        for (int i = 0; i < dispositions; i++) {
-            record.counts[i] = Fields.readCount(in);
+        for (Disposition disposition : COUNTED.subList(0, Fields.readSize(in, COUNTED.size()))) {
+            record.counts.put(disposition, Fields.readCount(in));
         }
         for (Entry entry : DispositionRanges.read(in, RANGES_MAX)) {
             record.put(entry.first(), entry.last(), entry.disposition());
