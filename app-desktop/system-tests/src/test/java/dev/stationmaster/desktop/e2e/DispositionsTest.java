@@ -238,9 +238,12 @@ class DispositionsTest {
                     "disposed.inbox",
                     ("{\"batch\":1,\"expires\":" + TIMEOUT.multipliedBy(5).toNanos() + "}").getBytes(UTF_8));
             nats.flush(TIMEOUT);
-            channel.basicCancel(subscription);
-
             channel.queueDeclare("disposed-idle", true, false, false, Map.of("x-expires", 3000));
+            String idleSubscription = channel.basicConsume("disposed-idle", (_, _) -> {}, _ -> {});
+            await().untilAsserted(() -> assertThat(run("station ls")).contains("disposed-busy", "disposed-idle"));
+
+            channel.basicCancel(subscription);
+            channel.basicCancel(idleSubscription);
             await().until(() -> !run("station ls").contains("disposed-idle"));
 
             assertThat(run("station ls")).contains("disposed-busy");
