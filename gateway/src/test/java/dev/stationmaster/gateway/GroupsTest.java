@@ -2,7 +2,9 @@ package dev.stationmaster.gateway;
 
 import static dev.stationmaster.gateway.RunningGateway.call;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
@@ -10,11 +12,16 @@ import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.contract.UndoneView;
+import dev.stationmaster.gateway.group.GroupAdmin;
+import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.metadata.Client;
 import dev.stationmaster.metadata.ClientType;
 import dev.stationmaster.metadata.ConsumerMember;
+import dev.stationmaster.metadata.MetadataException;
+import dev.stationmaster.metadata.UndoStore;
 import dev.stationmaster.testing.IntegrationTest;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.List;
@@ -144,6 +151,27 @@ class GroupsTest {
                 .isEqualTo("the reset of billing");
         assertThat(positions()).containsExactly(0L, 0L);
         assertThat(ask("POST", "undo/" + done.undo(), "").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aResetThatFailsForLackOfTheDatabaseLeavesTheGroupInPlace() {
+        BrokerLink link = gateway.brokers.internal();
+        GroupReset request =
+                new GroupReset(List.of(new GroupReset.Name("orders", "billing")), "newest", null, null, false);
+
+        for (String failingCall : List.of("byId", "add")) {
+            UndoStore undos = (UndoStore) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {UndoStore.class}, (_, method, arguments) -> {
+                        if (method.getName().equals(failingCall)) {
+                            throw new MetadataException(MetadataException.Kind.UNAVAILABLE, "down", new IOException());
+                        }
+                        return method.invoke(gateway.metadata.undos(), arguments);
+                    });
+
+            assertThatThrownBy(() -> new GroupAdmin(link, new StationAdmin(link), undos).reset(request, "root"))
+                    .isInstanceOf(MetadataException.class);
+            assertThat(positions()).containsExactly(0L, 0L);
+        }
     }
 
     private List<Long> positions() {

@@ -12,6 +12,7 @@ import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.station.LossPreviews;
 import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.undo.TakesBack;
+import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.Undo;
 import dev.stationmaster.metadata.UndoStore;
 import java.util.ArrayList;
@@ -78,13 +79,15 @@ public final class GroupAdmin implements TakesBack {
         if (Boolean.TRUE.equals(request.dryRun())) {
             return GroupReset.Done.builder(preview).losses(losses).build();
         }
+        // Fails while the database is down, before a reset has deleted messages that going back cannot restore.
+        var _ = undos.byId(0);
         List<Place> places = new ArrayList<>();
         try {
             return GroupReset.Done.builder(move(groups, only, new ConsumerReset("", to, at, null, false), places))
                     .losses(losses)
                     .undo(keep(groups, places, user))
                     .build();
-        } catch (Refusal half) {
+        } catch (Refusal | MetadataException half) {
             // Groups that stand half here and half there help nobody.
             goBack(places);
             throw half;
