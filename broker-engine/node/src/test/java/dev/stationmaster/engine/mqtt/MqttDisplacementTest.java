@@ -114,13 +114,18 @@ class MqttDisplacementTest extends MqttClusterSupport {
     }
 
     @Test
-    void aCopyCountsAsBacklogOnceItsOriginalIsGone() throws Exception {
+    void aCopyCountsAsBacklogInPlaceOfItsOriginal() throws Exception {
         MqttTestClient control = sleepWithCommands("gate");
         SavedCopyCounter counter = new SavedCopyCounter(cluster.services(1));
         SessionCatalog catalog = new SessionCatalog(cluster.services(1));
         eventually()
-                .until(() -> Long.valueOf(0)
+                .until(() -> Long.valueOf(2)
                         .equals(counter.countAll(catalog.all()).counts().get("mqtt-gate")));
+        eventually().untilAsserted(() -> {
+            var group = cluster.nats().jetStreamManagement().getConsumerInfo("mqtt$1", "mqtt-gate");
+            // The message of QoS 0 is not saved.
+            assertThat(group.getNumPending() + group.getNumAckPending()).isOne();
+        });
 
         flood(control, 2 * CAPACITY);
 
