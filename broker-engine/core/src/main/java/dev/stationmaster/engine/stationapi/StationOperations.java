@@ -14,6 +14,7 @@ import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.metadata.Client;
 import dev.stationmaster.metadata.ClientType;
 import dev.stationmaster.metadata.ConsumerMember;
+import dev.stationmaster.metadata.UnreadReports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -202,6 +203,11 @@ public final class StationOperations {
     /// Writes to the audit log. Does not block.
     public void audit(ClientIdentity from, String action, StationRef station, String message) {
         stations.changes().tellOfStation(from, action, station.name(), message);
+    }
+
+    /// Does not block.
+    public void reportUnreadRemoved(String station, String message) {
+        stations.changes().log().accept(UnreadReports.removed(station, false, message, Instant.now()));
     }
 
     /// Records a group's member, which is active until [#removeMember] or [#onDisconnected].

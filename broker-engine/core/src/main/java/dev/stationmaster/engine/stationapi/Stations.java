@@ -15,6 +15,7 @@ import dev.stationmaster.engine.meta.StationRef;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.station.StationPlan;
 import dev.stationmaster.engine.stream.StreamConfig;
+import dev.stationmaster.metadata.UnreadReports;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -146,7 +147,7 @@ final class Stations {
             return result.resultNow().isNone();
         });
         if (!loss.isEmpty()) {
-            changes.recordLoss(from, "station-remove", name, loss);
+            changes.recordLoss(from, UnreadReports.REMOVED, name, loss);
         }
         return result.resultNow();
     }

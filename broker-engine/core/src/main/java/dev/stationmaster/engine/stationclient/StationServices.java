@@ -210,6 +210,11 @@ public final class StationServices implements AutoCloseable {
         EvictedMessages.serve(backend, thread, handler);
     }
 
+    /// Tells the operator of messages that were deleted outside any group. Does not block.
+    public void reportUnreadRemoved(String station, String message) {
+        backend.operations().reportUnreadRemoved(station, message);
+    }
+
     public NodeLiveness liveness() {
         return liveness;
     }

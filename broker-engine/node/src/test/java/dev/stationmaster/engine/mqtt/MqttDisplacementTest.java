@@ -114,6 +114,17 @@ class MqttDisplacementTest extends MqttClusterSupport {
     }
 
     @Test
+    void theSavedMessagesOfASessionThatEndsAreReported() throws Exception {
+        sleepWithCommands("fan");
+        connect(v3("fan").cleanSession(true));
+
+        eventually()
+                .untilAsserted(() -> assertThat(cluster.stores().audit().list(Long.MAX_VALUE, 100))
+                        .anyMatch(entry ->
+                                entry.message().equals("The end of MQTT session fan dropped 2 saved messages")));
+    }
+
+    @Test
     void aCopyCountsAsBacklogInPlaceOfItsOriginal() throws Exception {
         MqttTestClient control = sleepWithCommands("gate");
         SavedCopyCounter counter = new SavedCopyCounter(cluster.services(1));

@@ -49,6 +49,29 @@ class MqttStationChangesTest extends MqttClusterSupport {
                 .join();
     }
 
+    @Test
+    void anOfflineSessionGetsItsGroupsOnANewStation() throws Exception {
+        MqttTestClient device = connect(v3("pump").cleanSession(false));
+        device.subscribe("pumps/7/set", 1);
+        device.subscribe("$share/service/pumps/#", 1);
+        device.disconnect();
+        MqttTestClient control = connect(v5(""));
+        control.publish("pumps/7/set", "before");
+        cluster.createStation("pumps", 1);
+        control.publish("pumps/7/set", "after");
+        control.publish("pumps/8/set", "other");
+
+        eventually().ignoreExceptions().untilAsserted(() -> {
+            var streams = cluster.nats().jetStreamManagement();
+            assertThat(streams.getConsumerInfo("pumps$1", "mqtt-pump").getNumPending())
+                    .isOne();
+            assertThat(streams.getConsumerInfo("pumps$1", "service").getNumPending())
+                    .isEqualTo(2);
+        });
+        assertThat(connect(v3("pump").cleanSession(false)).take(5))
+                .containsExactlyInAnyOrder("before", "before", "after", "after", "other");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aBacklogStaysInOrderWhenItsStationIsCreated(boolean isPersistent) throws Exception {

@@ -13,7 +13,9 @@ import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.grpc.GrpcStationClient;
 import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.stationclient.RecordTable;
+import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationAdministration;
+import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import dev.stationmaster.testing.IntegrationTest;
 import io.nats.client.JetStreamManagement;
@@ -380,6 +382,32 @@ class MqttStationDeletionTest extends MqttClusterSupport {
         control.publish("secret/code", "public");
 
         assertThat(connect(2, slow("guest", true).username("guest")).take(1)).containsExactly("public");
+    }
+
+    @Test
+    void messagesThatAreStoredAfterTheCopyAreCounted() throws Exception {
+        cluster.createStation("late", 1);
+        sleep("late", "late/#");
+        flood("late/set", 2);
+        StationServices services = cluster.services(1);
+        Station station =
+                services.openDetached("", "test", "test").station("late").orElseThrow();
+        StationBacklogs backlogs = new StationBacklogs(
+                services,
+                new BacklogSaver(services, sessionsOf(services)),
+                station,
+                System.nanoTime() + MqttTestClient.TIMEOUT.toNanos());
+
+        assertThat(backlogs.save(List.of())).isEmpty();
+        assertThat(backlogs.countStoredSince()).isZero();
+        flood("late/set", 3);
+        assertThat(backlogs.countStoredSince()).isEqualTo(3);
+        delete("late");
+    }
+
+    /// Only for reading.
+    private static SessionRecords sessionsOf(StationServices services) {
+        return new SessionRecords(services, null, null, null);
     }
 
     @Test

@@ -14,6 +14,7 @@ public final class MqttServer implements ChannelServer {
     private final SessionSweeper sweeper;
     private final AtomicBoolean isAnnounced = new AtomicBoolean();
     private final DefaultStationSweeper defaultStation;
+    private final OfflineGroups offlineGroups;
     private final StationDeletion deletion;
 
     /// @param startNanos of the node
@@ -45,6 +46,7 @@ public final class MqttServer implements ChannelServer {
                 new FilterBudget(),
                 new BrokerStatistics(index, retained, startNanos));
         this.defaultStation = new DefaultStationSweeper(stations, index, sessions);
+        this.offlineGroups = new OfflineGroups(stations, index, sessions);
         this.sweeper = new SessionSweeper(index, sessions, stations.liveness());
     }
 
@@ -77,6 +79,7 @@ public final class MqttServer implements ChannelServer {
         }
         services.cleanup().check();
         defaultStation.sweep();
+        offlineGroups.sweep();
         sweeper.sweep();
     }
 }

@@ -12,6 +12,7 @@ import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.StoredRecord;
+import dev.stationmaster.engine.stationclient.TopicAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,7 +202,7 @@ final class SessionRecords {
                             // The deletion waits for this record, so the will is left to the sweep.
                             await(put(name, record.with(gone, will), found.revision()));
                         } else {
-                            advance(name, record.with(gone, will), found.revision());
+                            advance(name, record.with(gone, will), found.revision(), true);
                         }
                     }
                     return;
@@ -218,11 +219,11 @@ final class SessionRecords {
     }
 
     /// Does what is due for a session without a live connection, unless its presence has changed.
-    CompletableFuture<Void> sweep(String name, Presence seen) {
+    CompletableFuture<Void> sweep(String name, Presence seen, boolean mayEnd) {
         return BlockingCalls.run(() -> {
             Revised found = find(name);
             if (found != null && found.record().presence().equals(seen)) {
-                advance(name, asDisconnected(found.record()), found.revision());
+                advance(name, asDisconnected(found.record()), found.revision(), mayEnd);
             }
         });
     }
@@ -243,8 +244,8 @@ final class SessionRecords {
                 : record;
     }
 
-    private void advance(String name, SessionRecord record, long revision) {
-        if (record.presence().isExpired(System.currentTimeMillis())) {
+    private void advance(String name, SessionRecord record, long revision, boolean mayEnd) {
+        if (mayEnd && record.presence().isExpired(System.currentTimeMillis())) {
             end(name, record, revision);
         } else {
             await(put(name, maybePublishWill(name, record), revision));
@@ -287,6 +288,12 @@ final class SessionRecords {
                     saved, name, record.id(), copy -> deletions.add(saved.delete(copy.key(), RecordTable.ANY)));
         }
         deletions.forEach(BlockingCalls::await);
+        if (!deletions.isEmpty()) {
+            stations.reportUnreadRemoved(
+                    TopicAddress.DEFAULT_STATION,
+                    "The end of MQTT session " + record.clientId() + " dropped " + deletions.size()
+                            + (deletions.size() == 1 ? " saved message" : " saved messages"));
+        }
         await(table.delete(name, current));
         record.sharedFilters().forEach(shares::onMemberGone);
     }

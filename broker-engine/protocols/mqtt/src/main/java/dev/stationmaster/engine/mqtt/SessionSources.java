@@ -352,9 +352,13 @@ final class SessionSources {
     private GroupSpec groupOf(Source source, boolean fromStart) {
         List<KeyFilter> keys = List.copyOf(source.keys());
         if (!source.isShared()) {
-            return new GroupSpec(scope.name(), keys, !fromStart, SESSION_ACK_WAIT, -1, true);
+            return ownGroup(scope.name(), keys, fromStart);
         }
         return sharedGroup(source.key().sharedGroup(), keys, fromStart);
+    }
+
+    static GroupSpec ownGroup(String session, List<KeyFilter> keys, boolean fromStart) {
+        return new GroupSpec(session, keys, !fromStart, SESSION_ACK_WAIT, -1, true);
     }
 
     /// A group of the whole station starts like one of the SDKs, at the first message.

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.mqtt;
 
 import dev.stationmaster.engine.stationclient.NodeLiveness;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +22,7 @@ final class SessionSweeper {
     private final SessionIndex index;
     private final SessionRecords sessions;
     private final NodeLiveness liveness;
+    private final ExpiryDelay delay = new ExpiryDelay();
     private final Semaphore slots = new Semaphore(CONCURRENCY);
     private final Set<String> inProgress = ConcurrentHashMap.newKeySet();
 
@@ -31,16 +33,21 @@ final class SessionSweeper {
     }
 
     /// Blocks for about a second at most.
-    void sweep() {
+    synchronized void sweep() {
         long now = System.currentTimeMillis();
         Map<String, Boolean> lostProcesses = new HashMap<>();
         Map<String, SessionRecord.Presence> due = new HashMap<>();
+        Set<String> postponed = new HashSet<>();
+        delay.beginSweep();
         index.summaries().forEach((name, summary) -> {
             SessionRecord.Presence presence = summary.presence();
+            if (delay.isPostponed(presence, now, System.nanoTime())) {
+                postponed.add(name);
+            }
             boolean isDue = switch (presence.state()) {
                 case CONNECTED -> lostProcesses.computeIfAbsent(presence.process(), liveness::isLost);
                 case DISCONNECTED ->
-                    presence.isExpired(now)
+                    (presence.isExpired(now) && !postponed.contains(name))
                             || (summary.willDelaySeconds() >= 0 && presence.hasLasted(summary.willDelaySeconds(), now));
                 case ENDING -> presence.hasLasted(SessionRecords.ENDING_SECONDS_MAX, now);
             };
@@ -55,16 +62,16 @@ final class SessionSweeper {
                 if (leftNanos <= 0 || !slots.tryAcquire(leftNanos, TimeUnit.NANOSECONDS)) {
                     return;
                 }
-                start(session.getKey(), session.getValue());
+                start(session.getKey(), session.getValue(), !postponed.contains(session.getKey()));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void start(String name, SessionRecord.Presence presence) {
+    private void start(String name, SessionRecord.Presence presence, boolean mayEnd) {
         inProgress.add(name);
-        sessions.sweep(name, presence).whenComplete((_, failure) -> {
+        sessions.sweep(name, presence, mayEnd).whenComplete((_, failure) -> {
             inProgress.remove(name);
             slots.release();
             if (failure != null) {

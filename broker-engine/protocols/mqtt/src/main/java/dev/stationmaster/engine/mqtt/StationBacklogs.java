@@ -20,9 +20,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -49,6 +51,9 @@ final class StationBacklogs {
     private final List<PartitionLog> partitions;
     private final Semaphore slots = new Semaphore(CONCURRENCY);
     private final List<CompletableFuture<String>> results = new ArrayList<>();
+
+    /// By partition: the lowest sequence at which a subscriber's copies ended.
+    private final Map<Integer, Long> copiedThrough = new ConcurrentHashMap<>();
 
     /// What is copied for one session, and why.
     ///
@@ -111,6 +116,15 @@ final class StationBacklogs {
                 .filter(loss -> !loss.isEmpty())
                 .sorted()
                 .toList();
+    }
+
+    /// How many messages the station has stored since [#save] read it. Only publishes to topics wait for a deletion.
+    long countStoredSince() {
+        return partitions.stream()
+                .filter(log -> copiedThrough.containsKey(log.number()))
+                .mapToLong(
+                        log -> Math.max(0, log.usage().lastSequence() - copiedThrough.getOrDefault(log.number(), 0L)))
+                .sum();
     }
 
     /// Those of a deletion that failed; their messages may have been delivered since.
@@ -317,6 +331,9 @@ final class StationBacklogs {
                 List<StationMessage> due = backlog.due().apply(log, page.messages());
                 if (!due.isEmpty() && !tryWrite(due)) {
                     return false;
+                }
+                if (page.messages().isEmpty()) {
+                    copiedThrough.merge(log.number(), page.through(), Math::min);
                 }
                 through = page.messages().isEmpty() ? -1 : page.through();
             }

@@ -8,6 +8,7 @@ import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.TopicAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -104,25 +105,34 @@ final class StationDeletion {
     }
 
     private String save(Station station, Hold hold, long deadlineNanos) {
-        CompletableFuture<List<String>> saved =
-                BlockingCalls.supply(() -> StationBacklogs.retryUntil(deadlineNanos, () -> {
-                    // A station that nobody subscribes to is not read, so it needs no leader.
-                    List<ShareMember> cleanMembers = hold.hasSubscribers() ? drain(station, hold.id()) : List.of();
-                    return new StationBacklogs(stations, saver, station, deadlineNanos).save(cleanMembers);
-                }));
+        CompletableFuture<String> saved = BlockingCalls.supply(() -> StationBacklogs.retryUntil(deadlineNanos, () -> {
+            // A station that nobody subscribes to is not read, so it needs no leader.
+            List<ShareMember> cleanMembers = hold.hasSubscribers() ? drain(station, hold.id()) : List.of();
+            StationBacklogs backlogs = new StationBacklogs(stations, saver, station, deadlineNanos);
+            return describeLoss(station, backlogs.save(cleanMembers), backlogs.countStoredSince());
+        }));
         try {
-            List<String> incomplete =
-                    BlockingCalls.await(saved.orTimeout(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
-            return incomplete.isEmpty()
-                    ? ""
-                    : "Deleting station " + station.name() + " removed messages that " + incomplete.size()
-                            + " MQTT subscribers had not received: "
-                            + String.join(", ", incomplete.subList(0, Math.min(incomplete.size(), NAMES_SHOWN)));
+            return BlockingCalls.await(saved.orTimeout(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
         } catch (StationException e) {
             return "Deleting station " + station.name() + " may have removed messages that MQTT subscribers had not"
                     + " received, because they could not be copied within " + TIMEOUT.toSeconds() + " s: "
                     + e.getMessage();
         }
+    }
+
+    private static String describeLoss(Station station, List<String> incomplete, long storedSince) {
+        List<String> losses = new ArrayList<>();
+        if (!incomplete.isEmpty()) {
+            losses.add("messages that " + incomplete.size() + " MQTT subscribers had not received: "
+                    + String.join(", ", incomplete.subList(0, Math.min(incomplete.size(), NAMES_SHOWN))));
+        }
+        if (storedSince > 0) {
+            losses.add("at least " + storedSince + " messages that were stored after the backlogs of its MQTT"
+                    + " subscribers had been copied");
+        }
+        return losses.isEmpty()
+                ? ""
+                : "Deleting station " + station.name() + " removed " + String.join("; and ", losses);
     }
 
     /// @return the clean sessions that share a subscription to the station
