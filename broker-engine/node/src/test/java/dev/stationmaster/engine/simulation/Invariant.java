@@ -24,6 +24,8 @@ enum Invariant {
 
     /// A consumer's ledger counts each message that was offered to it once: acknowledged, in the backlog, or removed.
     LEDGER_BALANCES,
+    /// The recorded disposition of each message is something that happened to it, and the ledger counts the same.
+    DISPOSITION_IS_TRUE,
 
     /// A message is sent only when its key's previous one is gone, or settled by a committed entry.
     KEY_PREDECESSOR_SETTLED,

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.simulation;
 
 import dev.stationmaster.engine.jsapi.AckSubject;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.simulation.KeyOrderWorkload.Sender;
 import dev.stationmaster.engine.simulation.ReplicaState.Cursor;
@@ -31,7 +32,10 @@ final class KeyOrderChecker {
         OTHER_KEY_OVERTAKEN,
         REDELIVERY,
         REDELIVERY_FROM_A_NEW_LEADER,
-        REDELIVERY_WITH_BACKOFF
+        REDELIVERY_WITH_BACKOFF,
+        OVERTAKEN_BY_PRIORITY,
+        FORWARDED,
+        DROPPED_BY_A_QUEUE
     }
 
     final Map<Case, Long> cases = new EnumMap<>(Case.class);
@@ -43,6 +47,7 @@ final class KeyOrderChecker {
     private final Set<Long> acknowledgedLate = new HashSet<>();
     private final Set<Long> released = new HashSet<>();
     private final Set<Long> deadLetters = new HashSet<>();
+    private final Set<Long> evicted = new HashSet<>();
     private final Set<Long> resolved = new HashSet<>();
 
     /// By sequence: the highest delivery count that was sent, and that a worker has replied to.
@@ -70,10 +75,12 @@ final class KeyOrderChecker {
         note(sent.sequence, "delivery " + sent.deliveries + " by " + sender.leadership());
         boolean isFirst = !sentDeliveries.containsKey(sent.sequence);
         sentDeliveries.merge(sent.sequence, sent.deliveries, Math::max);
-        countIf(isFirst && sent.sequence < highestSent, Case.OTHER_KEY_OVERTAKEN);
+        countIf(
+                isFirst && sent.sequence < highestSent,
+                group.isOrdered ? Case.OTHER_KEY_OVERTAKEN : Case.OVERTAKEN_BY_PRIORITY);
         highestSent = Math.max(highestSent, sent.sequence);
         Sent previous = lastOfKey.put(key, sent);
-        if (previous == null) {
+        if (previous == null || !group.isOrdered) {
             return;
         }
         if (sent.sequence < previous.sequence) {
@@ -173,6 +180,11 @@ final class KeyOrderChecker {
         }
     }
 
+    /// A leader sends it to the dead-letter exchange.
+    void onEvictionSent(long sequence) {
+        evicted.add(sequence);
+    }
+
     void onDeadLetterResolved(long sequence) {
         note(sequence, "dead letter resolved");
         resolved.add(sequence);
@@ -190,6 +202,7 @@ final class KeyOrderChecker {
     private void checkLedger(Ledger ledger, long stored) {
         if (ledger.offered() != stored
                 || ledger.acknowledged() > acknowledged.size()
+                || ledger.forwarded() > evicted.size()
                 || (ledger.removedTotal() > 0 && !group.losesMessages())) {
             timeline.fail(
                     Invariant.LEDGER_BALANCES,
@@ -209,7 +222,7 @@ final class KeyOrderChecker {
         return group + " has not finished: " + cursor + history(keys.get(first));
     }
 
-    /// Each message was acknowledged by a worker, became a dead letter, or is counted as removed.
+    /// Each message was acknowledged by a worker, became a dead letter, was forwarded, or is counted as removed.
     void checkNothingIsLost(PartitionView stream) {
         Ledger ledger = Ledger.of(stream, stream.consumer(group.name));
         checkLedger(ledger, stream.lastSequence());
@@ -217,11 +230,37 @@ final class KeyOrderChecker {
                 .filter(sequence -> !acknowledged.contains(sequence) && !deadLetters.contains(sequence))
                 .boxed()
                 .toList();
-        if (others.size() > ledger.removedTotal() || ledger.deadLettered() > deadLetters.size()) {
+        if (others.size() > ledger.removedTotal() + ledger.forwarded() || ledger.deadLettered() > deadLetters.size()) {
             timeline.fail(
                     Invariant.LEDGER_BALANCES,
                     "%s has %s, but %d dead letters, and no outcome for %s"
                             .formatted(group, ledger, deadLetters.size(), others));
+        }
+        checkDispositions(stream, ledger);
+        countIf(ledger.forwarded() > 0, Case.FORWARDED);
+        countIf(group.queue.isPresent() && ledger.removedTotal() > 0, Case.DROPPED_BY_A_QUEUE);
+    }
+
+    private void checkDispositions(PartitionView stream, Ledger ledger) {
+        Map<Disposition, Long> counts = new EnumMap<>(Disposition.class);
+        for (long sequence = 1; sequence <= stream.lastSequence(); sequence++) {
+            Disposition recorded = stream.consumer(group.name).disposition(sequence);
+            counts.merge(recorded, 1L, Long::sum);
+            boolean hasHappened = switch (recorded) {
+                case ACKNOWLEDGED -> acknowledged.contains(sequence);
+                case DEAD_LETTERED -> deadLetters.contains(sequence);
+                case FORWARDED -> evicted.contains(sequence);
+                case REMOVED -> group.losesMessages();
+                default -> false;
+            };
+            if (!hasHappened) {
+                fail(Invariant.DISPOSITION_IS_TRUE, keys.get(sequence), sequence + " is recorded as " + recorded);
+            }
+        }
+        if (counts.getOrDefault(Disposition.ACKNOWLEDGED, 0L) != ledger.acknowledged()
+                || counts.getOrDefault(Disposition.FORWARDED, 0L) != ledger.forwarded()
+                || counts.getOrDefault(Disposition.REMOVED, 0L) != ledger.removedTotal()) {
+            timeline.fail(Invariant.DISPOSITION_IS_TRUE, "%s has %s, but records %s".formatted(group, ledger, counts));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.simulation;
 
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.jsapi.AckSubject;
+import dev.stationmaster.engine.jsapi.QueueRequest;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.replication.PartitionCommand;
@@ -13,13 +14,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /// The [OrderedGroup]s of a simulation and their workers. Each stream has a group that pulls, and
-/// [SimulatedStream#ACKED]
-/// also a queue.
+/// [SimulatedStream#ACKED] also two queues.
 final class KeyOrderWorkload {
     private static final int WORKERS = 3;
 
     private final Timeline timeline;
     private final Cluster cluster;
+    private final SimulatedExchange exchange;
     private final Map<String, OrderedGroup> groups = new LinkedHashMap<>();
     private final Map<String, OrderedWorker> workersByInbox = new LinkedHashMap<>();
 
@@ -44,10 +45,12 @@ final class KeyOrderWorkload {
     KeyOrderWorkload(Timeline timeline, Cluster cluster, List<SimulatedStream> streams) {
         this.timeline = timeline;
         this.cluster = cluster;
+        this.exchange = new SimulatedExchange(timeline, this);
         for (SimulatedStream stream : streams) {
-            add(new OrderedGroup(timeline, "by-key-" + stream.id(), stream, false));
+            add(new OrderedGroup(timeline, "by-key-" + stream.id(), stream, false, true));
             if (stream == SimulatedStream.ACKED) {
-                add(new OrderedGroup(timeline, "queue", stream, true));
+                add(new OrderedGroup(timeline, "queue", stream, true, true));
+                add(new OrderedGroup(timeline, "unordered-queue", stream, true, false));
             }
         }
     }
@@ -78,11 +81,17 @@ final class KeyOrderWorkload {
     }
 
     boolean isSubscribed(String subject) {
-        return workersByInbox.containsKey(subject);
+        return workersByInbox.containsKey(subject) || subject.startsWith(QueueRequest.EVICTED_PREFIX);
     }
 
     /// A leader sends a delivery or a status to a worker, which may never receive it.
     void onSent(Sender sender, String inbox, Message message, SimulatedNetwork network) {
+        if (inbox.startsWith(QueueRequest.EVICTED_PREFIX)) {
+            AckSubject evicted = AckSubject.parse(message.reply());
+            group(evicted.consumer()).checker.onEvictionSent(evicted.sequence());
+            network.send(sender.node, SimulatedNetwork.CLIENTS, () -> exchange.onEvicted(message));
+            return;
+        }
         OrderedWorker worker = workersByInbox.get(inbox);
         if (message.hasReply()) {
             worker.group.checker.onDeliverySent(sender, AckSubject.parse(message.reply()), message.subject());

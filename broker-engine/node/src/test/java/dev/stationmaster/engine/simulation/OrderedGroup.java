@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A consumer group that is ordered by subject, with settings that the seed chooses, and its rows of dead letters.
+/// A consumer group with settings that the seed chooses, and its rows of dead letters. All but one queue are ordered by
+/// subject.
 final class OrderedGroup {
     /// Also the shortest delay that a worker asks for.
     static final Duration FIRST_BACKOFF = Duration.ofMillis(60);
@@ -24,10 +25,14 @@ final class OrderedGroup {
             new QueuePolicy(NONE, NONE, NONE, Overflow.DROP_HEAD, 2, false, false, false),
             new QueuePolicy(NONE, NONE, NONE, Overflow.DROP_HEAD, 0, true, true, false),
             new QueuePolicy(NONE, 10, NONE, Overflow.DROP_HEAD, 0, false, false, false),
-            new QueuePolicy(1500, NONE, NONE, Overflow.DROP_HEAD, 0, false, false, false));
+            new QueuePolicy(1500, NONE, NONE, Overflow.DROP_HEAD, 0, false, false, false),
+            new QueuePolicy(NONE, 10, NONE, Overflow.DROP_HEAD, 2, false, false, true),
+            new QueuePolicy(700, NONE, NONE, Overflow.DROP_HEAD, 0, false, false, true),
+            new QueuePolicy(700, NONE, 4096, Overflow.DROP_HEAD, 0, true, false, true));
 
     final String name;
     final SimulatedStream stream;
+    final boolean isOrdered;
     final DeliveryPolicy policy;
     final Optional<QueuePolicy> queue;
     final KeyOrderChecker checker;
@@ -37,13 +42,14 @@ final class OrderedGroup {
     private final int ackPendingMax;
     private final Set<Long> deadLetterRows = new HashSet<>();
 
-    OrderedGroup(Timeline timeline, String name, SimulatedStream stream, boolean isQueue) {
+    OrderedGroup(Timeline timeline, String name, SimulatedStream stream, boolean isQueue, boolean isOrdered) {
         this.timeline = timeline;
         this.name = name;
+        this.isOrdered = isOrdered;
         this.stream = stream;
         this.policy = new DeliveryPolicy(
-                Optional.of(OrderKey.parse("subject")),
-                timeline.oneIn(2),
+                isOrdered ? Optional.of(OrderKey.parse("subject")) : Optional.empty(),
+                isOrdered && timeline.oneIn(2),
                 timeline.oneIn(2) ? List.of() : List.of(FIRST_BACKOFF, Duration.ofMillis(300)));
         this.queue = isQueue ? Optional.of(timeline.oneOf(QUEUE_POLICIES)) : Optional.empty();
         this.deliveriesMax = timeline.oneOf(List.of(-1, 1, 2, 2, 3));

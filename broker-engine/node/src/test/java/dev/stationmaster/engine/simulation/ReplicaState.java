@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.simulation;
 
 import dev.stationmaster.engine.consumer.ConsumerLedger;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.stream.DueQueue.Due;
@@ -18,8 +19,8 @@ record ReplicaState(
         List<Cursor> consumers,
         List<Due> schedules) {
     /// @param removed only the causes that occurred
-    record Ledger(long acknowledged, long deadLettered, long backlog, Map<RemovalCause, Long> removed) {
-        static final Ledger EMPTY = new Ledger(0, 0, 0, Map.of());
+    record Ledger(long acknowledged, long deadLettered, long forwarded, long backlog, Map<RemovalCause, Long> removed) {
+        static final Ledger EMPTY = new Ledger(0, 0, 0, 0, Map.of());
 
         static Ledger of(PartitionView stream, PartitionView.ConsumerView consumer) {
             ConsumerLedger ledger = consumer.ledger();
@@ -30,7 +31,12 @@ record ReplicaState(
             ConsumerLedger.CAUSES.forEach(cause -> removed.put(cause, ledger.removed(cause)));
             removed.values().removeIf(messages -> messages == 0);
             long backlog = stream.backlogThrough(consumer.name(), stream.lastSequence());
-            return new Ledger(ledger.acknowledged(), ledger.deadLettered(), backlog, removed);
+            return new Ledger(
+                    ledger.acknowledged(),
+                    ledger.deadLettered(),
+                    ledger.count(Disposition.FORWARDED),
+                    backlog,
+                    removed);
         }
 
         long removedTotal() {
@@ -38,7 +44,7 @@ record ReplicaState(
         }
 
         long offered() {
-            return acknowledged + deadLettered + backlog + removedTotal();
+            return acknowledged + deadLettered + forwarded + backlog + removedTotal();
         }
     }
 
@@ -66,8 +72,9 @@ record ReplicaState(
         }
 
         Cursor withoutBacklog() {
-            Ledger counters =
-                    ledger == null ? null : new Ledger(ledger.acknowledged, ledger.deadLettered, 0, ledger.removed);
+            Ledger counters = ledger == null
+                    ? null
+                    : new Ledger(ledger.acknowledged, ledger.deadLettered, ledger.forwarded, 0, ledger.removed);
             return new Cursor(name, delivered, deliveries, ackFloor, pending, settledAhead, heldKeys, counters);
         }
 
