@@ -179,6 +179,10 @@ public final class MessageBrowser {
             return reader::read;
         }
         MessageFilter filter = MessageFilter.parse(where, ZoneOffset.UTC);
+        if (filter.readsPayload() && !filter.groups().isEmpty()) {
+            throw Refusal.invalid("A filter on station " + reader.station().name()
+                    + " cannot combine disposition() with the payload, which needs a Protobuf or Avro schema");
+        }
         return filter.readsPayload() ? new FieldSearch(reader, fields, filter)::read : reader::read;
     }
 

@@ -8,10 +8,16 @@ import dev.stationmaster.desktop.theme.Fonts;
 import dev.stationmaster.desktop.theme.Palette;
 import dev.stationmaster.desktop.theme.Theme;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.geometry.VPos;
 import javafx.scene.canvas.GraphicsContext;
+import javafx.scene.control.Button;
 import javafx.scene.shape.StrokeLineCap;
 import javafx.scene.text.TextAlignment;
 
@@ -20,13 +26,15 @@ import javafx.scene.text.TextAlignment;
 public final class FlowChart extends CanvasControl {
     /// @param tone token of its color
     /// @param parts what the count consists of, listed below it
-    public record Branch(String name, long count, String tone, List<Part> parts) {
+    /// @param target passed to [#setOnOpen] when its row is clicked; `""` for a row that opens nothing
+    public record Branch(String name, long count, String tone, List<Part> parts, String target) {
         public Branch {
             parts = List.copyOf(parts);
         }
     }
 
-    public record Part(String name, long count) {}
+    /// @param target as of a [Branch]
+    public record Part(String name, long count, String target) {}
 
     private static final double MARGIN = 14;
     private static final double TOP = 38;
@@ -39,12 +47,20 @@ public final class FlowChart extends CanvasControl {
     private static final double PITCH_MAX = 56;
     private static final double PART_PITCH = 19;
 
+    /// By row name. A button is reused, because it may have the focus.
+    private final Map<String, Button> links = new HashMap<>();
+
+    private Consumer<String> onOpen = _ -> {};
     private String source = "";
     private String prefix = "";
     private List<Branch> branches = List.of();
 
     public FlowChart(Lifetime life, Theme theme) {
         super(life, theme);
+    }
+
+    public void setOnOpen(Consumer<String> action) {
+        onOpen = action;
     }
 
     /// @param isLowerBound whether the counts are marked with ≥
@@ -55,9 +71,30 @@ public final class FlowChart extends CanvasControl {
         setAccessibleText(facts().rows().stream()
                 .map(row -> row.get(1) + " " + row.get(0))
                 .collect(Collectors.joining(", ")));
+        Set<String> linked = new HashSet<>();
+        for (Branch branch : branches) {
+            link(branch.name(), branch.count(), branch.target(), linked);
+            branch.parts().forEach(part -> link(part.name(), part.count(), part.target(), linked));
+        }
+        links.forEach((name, button) -> button.setVisible(linked.contains(name)));
         setMinHeight(height(PITCH_MIN));
         setPrefHeight(height(PITCH_MAX));
         redrawIfChanged(List.of(source, prefix, branches));
+    }
+
+    private void link(String name, long count, String target, Set<String> linked) {
+        if (count == 0 || target.isEmpty()) {
+            return;
+        }
+        Button button = links.computeIfAbsent(name, _ -> {
+            Button created = new Button();
+            created.getStyleClass().setAll("chart-link");
+            created.setAccessibleText(t("flow.open", name));
+            overlay(created);
+            return created;
+        });
+        button.setOnAction(_ -> onOpen.accept(target));
+        linked.add(name);
     }
 
     private double height(double pitch) {
@@ -146,6 +183,12 @@ public final class FlowChart extends CanvasControl {
     }
 
     private void row(GraphicsContext graphics, String name, long count, double x, double y, double width) {
+        Button link = links.get(name);
+        if (link != null) {
+            link.resize(width - x - MARGIN + 12, PART_PITCH);
+            link.setTranslateX(x - 6);
+            link.setTranslateY(y - PART_PITCH / 2);
+        }
         String figure = figure(count);
         graphics.setTextAlign(TextAlignment.RIGHT);
         CanvasText.draw(graphics, figure, width - MARGIN, y);

@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.contract.BlockedKeys;
 import dev.stationmaster.gateway.contract.CatchUp;
 import dev.stationmaster.gateway.contract.DeliverySettings;
 import dev.stationmaster.gateway.contract.Diagnosis;
+import dev.stationmaster.gateway.contract.DispositionCounts;
 import dev.stationmaster.gateway.contract.GroupLedger;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
@@ -196,7 +197,8 @@ final class PreviewGroups {
                 row.deadLetters(),
                 removed,
                 removals == null ? null : removals.lastMillis(),
-                false);
+                false,
+                new DispositionCounts(0, 0, 0, 0, 0, 0, 0));
     }
 
     static OrderView order(boolean isBroken) {

@@ -29,7 +29,7 @@ public final class DispositionText {
             "not-recorded");
 
     /// A row of a ledger.
-    public record Term(String label, long messages) {}
+    public record Term(String label, long messages, String disposition) {}
 
     private DispositionText() {}
 
@@ -44,9 +44,9 @@ public final class DispositionText {
         return counts == null
                 ? List.of()
                 : positive(
-                        new Term(t("ledger.forwarded"), counts.forwarded()),
-                        new Term(t("ledger.discarded"), counts.discarded()),
-                        new Term(t("ledger.saved"), counts.saved()));
+                        new Term(t("ledger.forwarded"), counts.forwarded(), "forwarded"),
+                        new Term(t("ledger.discarded"), counts.discarded(), "discarded"),
+                        new Term(t("ledger.saved"), counts.saved(), "saved"));
     }
 
     /// How the dead letters have ended, as far as they have.
@@ -55,10 +55,10 @@ public final class DispositionText {
         return counts == null
                 ? List.of()
                 : positive(
-                        new Term(t("ledger.end.resent"), counts.resent()),
-                        new Term(t("ledger.end.republished"), counts.republished()),
-                        new Term(t("ledger.end.dropped"), counts.dropped()),
-                        new Term(t("ledger.end.expired"), counts.expired()));
+                        new Term(t("ledger.end.resent"), counts.resent(), "resent"),
+                        new Term(t("ledger.end.republished"), counts.republished(), "republished"),
+                        new Term(t("ledger.end.dropped"), counts.dropped(), "dropped"),
+                        new Term(t("ledger.end.expired"), counts.expired(), "dead-letter-expired"));
     }
 
     private static List<Term> positive(Term... terms) {

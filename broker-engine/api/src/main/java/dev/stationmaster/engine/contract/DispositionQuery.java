@@ -1,7 +1,9 @@
 package dev.stationmaster.engine.contract;
 
+import dev.stationmaster.engine.message.Disposition;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Asks the leader of a stream what became of messages in some of its consumers. Sent on [#SUBJECTS] with the stream's
@@ -18,6 +20,11 @@ public record DispositionQuery(List<String> consumers, List<Long> sequences) {
     public static final String WAITING = "waiting";
 
     public static final String IN_FLIGHT = "inflight";
+
+    public static final List<String> LABELS = Stream.concat(
+                    Stream.of(WAITING, IN_FLIGHT),
+                    Stream.of(Disposition.values()).map(Disposition::label))
+            .toList();
 
     public DispositionQuery {
         consumers = List.copyOf(consumers);

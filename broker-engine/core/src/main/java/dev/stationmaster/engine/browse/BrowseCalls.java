@@ -29,11 +29,18 @@ public final class BrowseCalls {
     private final Partitions streams;
     private final Prefetcher prefetcher;
     private final Router router;
+    private final DispositionLookup dispositions;
     private int underWay;
 
     private record Call(Message message, PageSource source) {}
 
-    public BrowseCalls(GroupScope group, Partitions streams, Prefetcher prefetcher, Router router) {
+    public BrowseCalls(
+            GroupScope group,
+            Partitions streams,
+            Prefetcher prefetcher,
+            Router router,
+            DispositionLookup dispositions) {
+        this.dispositions = dispositions;
         this.prefetcher = prefetcher;
         this.group = group;
         this.streams = streams;
@@ -53,7 +60,7 @@ public final class BrowseCalls {
                 underWay++;
                 turn(call, new PageRead(request), true);
             } else {
-                SearchRead search = new SearchRead(request);
+                SearchRead search = new SearchRead(request, dispositions);
                 underWay++;
                 search(call, search, true);
             }

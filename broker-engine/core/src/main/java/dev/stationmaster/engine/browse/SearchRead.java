@@ -16,7 +16,9 @@ import dev.stationmaster.engine.storage.DamagedRecordException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// One page of messages that match a filter, on the way: each [#turn] reads a piece on the group loop, then [#sift]
@@ -26,7 +28,12 @@ final class SearchRead {
     private static final int TURN_MESSAGES = 400;
     private static final int TURN_BYTES = 256 * 1024;
 
-    private record Stored(MessageHead head) implements Candidate {
+    private record Stored(MessageHead head, Map<String, String> dispositions) implements Candidate {
+        @Override
+        public Optional<String> disposition(String group) {
+            return Optional.ofNullable(dispositions.get(group));
+        }
+
         @Override
         public long sequence() {
             return head.message().sequence();
@@ -68,9 +75,11 @@ final class SearchRead {
 
     private final BrowseRequest request;
     private final MessageFilter filter;
+    private final List<String> groups;
+    private final DispositionLookup dispositions;
     private final boolean up;
     private final long endTicks = System.nanoTime() + BrowseRequest.SEARCH.toNanos();
-    private final List<MessageHead> piece = new ArrayList<>();
+    private final List<Stored> piece = new ArrayList<>();
     private final List<BrowsePage.Message> found = new ArrayList<>();
     private final List<Integer> lookedAt = new ArrayList<>();
     private final List<Long> damaged = new ArrayList<>();
@@ -84,9 +93,11 @@ final class SearchRead {
     private long last;
 
     /// @throws dev.stationmaster.engine.contract.filter.FilterSyntaxException when the request's filter is none
-    SearchRead(BrowseRequest request) {
+    SearchRead(BrowseRequest request, DispositionLookup dispositions) {
         this.request = request;
         this.filter = MessageFilter.parse(request.where(), ZoneOffset.UTC);
+        this.groups = filter.groups();
+        this.dispositions = dispositions;
         this.up = request.direction() == Direction.UP;
     }
 
@@ -119,7 +130,7 @@ final class SearchRead {
                 if (head != null) {
                     read += head.message().payload().length;
                     if (!schedules.isSchedule(stream, head)) {
-                        piece.add(head);
+                        piece.add(new Stored(head, dispositionsOf(stream, head)));
                     }
                 }
             } catch (ReadPendingException pending) {
@@ -141,6 +152,20 @@ final class SearchRead {
         }
     }
 
+    private Map<String, String> dispositionsOf(PartitionView stream, MessageHead head) {
+        Map<String, String> labels = groups.isEmpty() ? Map.of() : new HashMap<>();
+        for (String group : groups) {
+            dispositions
+                    .find(
+                            stream,
+                            group.replace('.', '#'),
+                            head.message().sequence(),
+                            head.message().subject())
+                    .ifPresent(label -> labels.put(group, label));
+        }
+        return labels;
+    }
+
     private long behind(long sequence) {
         return up ? sequence + 1 : sequence - 1;
     }
@@ -148,8 +173,8 @@ final class SearchRead {
     /// Takes what matches out of the piece that was read; returns whether the page is complete.
     boolean sift() {
         for (int i = 0; i < piece.size(); i++) {
-            MessageHead head = piece.get(i);
-            if (filter.matches(new Stored(head))) {
+            MessageHead head = piece.get(i).head();
+            if (filter.matches(piece.get(i))) {
                 byte[] whole = head.message().payload();
                 byte[] payload = whole.length <= request.payloadBytesMax()
                         ? whole
@@ -167,7 +192,7 @@ final class SearchRead {
             lastNanos = head.message().timeNanos();
             if (found.size() == request.messagesMax()) {
                 if (i + 1 < piece.size()) {
-                    stopAt(piece.get(i + 1).message().sequence());
+                    stopAt(piece.get(i + 1).sequence());
                 }
                 return true;
             }

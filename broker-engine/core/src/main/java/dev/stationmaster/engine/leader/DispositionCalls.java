@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.leader;
 
+import dev.stationmaster.engine.browse.DispositionLookup;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Range;
 import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.contract.DispositionQuery;
@@ -10,10 +11,12 @@ import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.ResolveDeadLetters;
+import dev.stationmaster.engine.subject.SubjectPattern;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -38,6 +41,21 @@ final class DispositionCalls {
             }
         }
         return new DispositionQuery.Reply(ConsumerResult.DONE, labels);
+    }
+
+    static DispositionLookup lookupIn(GroupLeader leader) {
+        return (partition, name, sequence, subject) -> {
+            StreamDelivery stream = leader.stream(partition.config().name());
+            ConsumerDelivery consumer = stream == null ? null : stream.consumer(name);
+            ConsumerView replicated = partition.consumer(name);
+            if (consumer == null || replicated == null) {
+                return Optional.empty();
+            }
+            List<String> filters = replicated.config().selection();
+            return filters.isEmpty() || filters.stream().anyMatch(filter -> SubjectPattern.matches(filter, subject))
+                    ? Optional.of(label(consumer, replicated, sequence))
+                    : Optional.empty();
+        };
     }
 
     /// As in the ledger, a settlement counts once it is replicated.

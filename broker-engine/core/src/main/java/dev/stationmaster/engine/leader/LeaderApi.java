@@ -77,7 +77,12 @@ final class LeaderApi {
         this.streams = new StreamCalls(answers, infos);
         this.directGets = new DirectGets(answers);
         this.consumers = new ConsumerCalls(answers, infos, leader.limits());
-        this.pages = new BrowseCalls(leader.context(), leader.partitions(), leader.prefetcher(), leader.router());
+        this.pages = new BrowseCalls(
+                leader.context(),
+                leader.partitions(),
+                leader.prefetcher(),
+                leader.router(),
+                DispositionCalls.lookupIn(leader));
         this.admin = new ConsumerAdmin(leader);
     }
 

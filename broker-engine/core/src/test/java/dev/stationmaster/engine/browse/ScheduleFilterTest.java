@@ -11,6 +11,7 @@ import dev.stationmaster.engine.partition.Partition;
 import dev.stationmaster.engine.stream.StreamConfig;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +45,9 @@ class ScheduleFilterTest {
         assertThat(page.looked().at()).containsExactly(2, RUN + 3);
         assertThat(page.looked().all()).isEqualTo(RUN + 4);
 
-        SearchRead search = new SearchRead(new BrowseRequest(direction, Start.END, 0, 10, 1000, 0, "sequence > 0"));
+        SearchRead search = new SearchRead(
+                new BrowseRequest(direction, Start.END, 0, 10, 1000, 0, "sequence > 0"),
+                (_, _, _, _) -> Optional.empty());
         do {
             search.turn(FakeGroup.readerOf(stream), true);
             search.sift();

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
@@ -53,7 +54,7 @@ class SearchReadTest {
     }
 
     private BrowsePage search(BrowseRequest request) {
-        SearchRead search = new SearchRead(request);
+        SearchRead search = new SearchRead(request, (_, _, _, _) -> Optional.empty());
         do {
             search.turn(FakeGroup.readerOf(stream), true);
         } while (!search.sift());
@@ -114,7 +115,9 @@ class SearchReadTest {
 
     @Test
     void aWrongFilterIsRefused() {
-        assertThatThrownBy(() -> new SearchRead(new BrowseRequest(Direction.UP, Start.END, 0, 1, 1, 1, "amount => 3")))
+        assertThatThrownBy(() -> new SearchRead(
+                        new BrowseRequest(Direction.UP, Start.END, 0, 1, 1, 1, "amount => 3"),
+                        (_, _, _, _) -> Optional.empty()))
                 .isInstanceOf(FilterSyntaxException.class);
     }
 }

@@ -191,7 +191,7 @@ final class MoveWorkload {
         if (stream == SimulatedStream.JOBS) {
             ReplicaState.Ledger ledger = ReplicaState.Ledger.of(view, view.consumer("worker"));
             long backlog = view.stats().messages();
-            if (!new ReplicaState.Ledger(view.lastSequence() - backlog, 0, backlog, Map.of()).equals(ledger)) {
+            if (!new ReplicaState.Ledger(view.lastSequence() - backlog, 0, 0, backlog, Map.of()).equals(ledger)) {
                 timeline.fail(Invariant.LEDGER_BALANCES, view.lastSequence() + " jobs were stored, not " + ledger);
             }
         }

@@ -163,7 +163,7 @@ public final class GroupScreen implements Screen {
         main.setFitToHeight(true);
         HBox.setHgrow(main, Priority.ALWAYS);
         reset = new ResetPane(desk, life, model, doing);
-        ledger = new LedgerPane(life, desk.theme());
+        ledger = new LedgerPane(desk, life, model.station(), model.group());
         columns = new HBox(12, main, ledger.card());
         StatePane<GroupView> states = new StatePane<>(life, columns, model, Map.of());
         VBox.setVgrow(states, Priority.ALWAYS);

@@ -10,8 +10,11 @@ import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.i18n.DispositionText;
 import dev.stationmaster.desktop.i18n.UnreadText;
 import dev.stationmaster.desktop.live.Lifetime;
-import dev.stationmaster.desktop.theme.Theme;
+import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.engine.contract.filter.MessageFilter;
 import dev.stationmaster.gateway.contract.GroupLedger;
+import dev.stationmaster.gateway.contract.RemovalCause;
 import dev.stationmaster.gateway.contract.RemovalCounts;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,16 +25,19 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// A group's ledger as a flow chart, with the time since which it counts.
+/// A group's ledger as a flow chart, with the time since which it counts. A row opens its messages.
 final class LedgerPane {
     private static final double WIDTH = 290;
 
+    private final String group;
     private final FlowChart chart;
     private final Label scope = Labels.paragraph("", "key-value");
     private final Card card;
 
-    LedgerPane(Lifetime life, Theme theme) {
-        chart = new FlowChart(life, theme);
+    LedgerPane(Desk desk, Lifetime life, String station, String group) {
+        this.group = group;
+        chart = new FlowChart(life, desk.theme());
+        chart.setOnOpen(filter -> desk.navigator().go(new Place.Messages(station, 0, "newest", filter)));
         chart.setId("group-ledger");
         chart.managedProperty().bind(chart.visibleProperty());
         Node toggle = chart.tableToggle("ledger-table");
@@ -60,22 +66,39 @@ final class LedgerPane {
         }
     }
 
-    private static List<Branch> branches(GroupLedger ledger) {
+    /// Of the messages that were removed unread, only skipped and expired ones can still be stored.
+    private List<Branch> branches(GroupLedger ledger) {
         RemovalCounts removed = ledger.removed();
         List<FlowChart.Part> causes = removed.causes().stream()
-                .map(cause -> new FlowChart.Part(UnreadText.cause(cause), removed.count(cause)))
+                .map(cause -> new FlowChart.Part(
+                        UnreadText.cause(cause),
+                        removed.count(cause),
+                        cause == RemovalCause.RESET ? filter(ledger, "skipped") : ""))
                 .toList();
         List<FlowChart.Part> ends = DispositionText.deadLetterEnds(ledger).stream()
-                .map(end -> new FlowChart.Part(end.label(), end.messages()))
+                .map(end -> new FlowChart.Part(end.label(), end.messages(), filter(ledger, end.disposition())))
                 .toList();
+        String dead = filter(ledger, "dead-lettered", "resent", "republished", "dropped", "dead-letter-expired");
         List<Branch> branches = new ArrayList<>(List.of(
-                new Branch(t("ledger.acknowledged"), ledger.acknowledged(), "ok", List.of()),
-                new Branch(t("ledger.in-flight"), ledger.inFlight(), "accent", List.of()),
-                new Branch(t("ledger.waiting"), ledger.waiting(), "muted", List.of()),
-                new Branch(t("ledger.dead-lettered"), ledger.deadLettered(), "warn", ends)));
+                new Branch(
+                        t("ledger.acknowledged"),
+                        ledger.acknowledged(),
+                        "ok",
+                        List.of(),
+                        filter(ledger, "acknowledged")),
+                new Branch(t("ledger.in-flight"), ledger.inFlight(), "accent", List.of(), filter(ledger, "inflight")),
+                new Branch(t("ledger.waiting"), ledger.waiting(), "muted", List.of(), filter(ledger, "waiting")),
+                new Branch(t("ledger.dead-lettered"), ledger.deadLettered(), "warn", ends, dead)));
         DispositionText.otherTerms(ledger)
-                .forEach(term -> branches.add(new Branch(term.label(), term.messages(), "warn", List.of())));
-        branches.add(new Branch(t("ledger.removed"), removed.total(), "bad", causes));
+                .forEach(term -> branches.add(new Branch(
+                        term.label(), term.messages(), "warn", List.of(), filter(ledger, term.disposition()))));
+        String unread = filter(ledger, "skipped", "expired", "removed");
+        branches.add(new Branch(t("ledger.removed"), removed.total(), "bad", causes, unread));
         return branches;
+    }
+
+    /// Empty for a cluster that records no dispositions.
+    private String filter(GroupLedger ledger, String... dispositions) {
+        return ledger.dispositions() == null ? "" : MessageFilter.ofDispositions(group, List.of(dispositions));
     }
 }

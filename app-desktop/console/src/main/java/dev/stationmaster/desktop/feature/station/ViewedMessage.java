@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.contract.MessagesView.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A message of the list, as a filter looks at it here: so it can be told why it matches.
 record ViewedMessage(Message message) implements Candidate {
@@ -43,6 +44,14 @@ record ViewedMessage(Message message) implements Candidate {
                         .filter(header -> header.name().equalsIgnoreCase(name))
                         .map(Header::value)
                         .toList();
+    }
+
+    @Override
+    public Optional<String> disposition(String group) {
+        return message.delivery().stream()
+                .filter(delivery -> delivery.group().equals(group))
+                .flatMap(delivery -> Stream.ofNullable(delivery.disposition()))
+                .findFirst();
     }
 
     @Override

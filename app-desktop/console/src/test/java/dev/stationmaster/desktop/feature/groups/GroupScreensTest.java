@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.WindowTest;
 import dev.stationmaster.gateway.contract.GroupsView;
 import java.time.Instant;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.MenuButton;
@@ -48,6 +49,21 @@ class GroupScreensTest extends WindowTest {
                 .isEqualTo("80358 Offered, 37158 Acknowledged, 9300 In flight, 27900 Waiting, 0 Dead-lettered,"
                         + " 6000 Removed unread, 5998 – expired by age, 2 – deleted");
         assertThat(robot.lookup("#ledger-scope").queryLabeled().getText()).startsWith("Counting began 20");
+    }
+
+    @Test
+    void aLedgerRowOpensItsMessages(FxRobot robot) {
+        go(robot, new Place.Group("orders", "audit"));
+        filled(robot, "#group-partitions");
+
+        Node waiting = robot.lookup(".chart-link")
+                .match(link -> link.getAccessibleText().startsWith("Waiting"))
+                .query();
+        robot.clickOn(waiting);
+
+        seen(robot, "#screen-station-messages");
+        assertThat(rooms.desk().navigator().place())
+                .isEqualTo(new Place.Messages("orders", 0, "newest", "disposition(audit) = waiting"));
     }
 
     @Test

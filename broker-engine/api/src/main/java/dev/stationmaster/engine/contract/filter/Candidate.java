@@ -27,6 +27,11 @@ public interface Candidate {
     /// All values of a header, in the order stored; the case of the name does not count.
     List<String> header(String name);
 
+    /// What became of it in one of the [MessageFilter#groups]; empty if it is not for that group.
+    default Optional<String> disposition(String group) {
+        return Optional.empty();
+    }
+
     /// Empty unless an AMQP client published it.
     default Optional<AmqpProperties> amqp() {
         return header(AmqpProperties.HEADER).stream().findFirst().flatMap(AmqpProperties::decode);

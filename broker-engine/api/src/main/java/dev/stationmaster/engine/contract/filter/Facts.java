@@ -32,6 +32,10 @@ final class Facts {
                         .toList();
             case SUBJECT -> List.of(Value.of(message.subject()));
             case TEXT -> text();
+            case DISPOSITION ->
+                message.disposition(field.path().getFirst()).stream()
+                        .map(Value::of)
+                        .toList();
             case HEADER -> header(field.path().getFirst());
             case BODY -> body(field);
         };

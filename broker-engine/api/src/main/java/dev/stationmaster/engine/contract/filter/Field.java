@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 
 /// Something of a message that can be compared.
 ///
-/// @param path of [Kind#HEADER] its name; of [Kind#BODY] the names on the way to it, an element as `[0]`
+/// @param path of [Kind#HEADER] its name; of [Kind#DISPOSITION] the group; of [Kind#BODY] the names on the way to it,
+///     an element as `[0]`
 record Field(Kind kind, List<String> path) {
     private static final Pattern PLAIN = Pattern.compile("[\\p{L}_$][\\p{L}\\p{N}_$-]*");
 
@@ -20,6 +21,8 @@ record Field(Kind kind, List<String> path) {
         SUBJECT("subject"),
         /// The whole payload as it stands.
         TEXT("text"),
+        /// What became of the message in one consumer group.
+        DISPOSITION("disposition"),
         HEADER("headers"),
         BODY("body");
 
@@ -50,6 +53,9 @@ record Field(Kind kind, List<String> path) {
     /// As it can be typed; a field of the body without `body` where that says the same.
     @Override
     public String toString() {
+        if (kind == Kind.DISPOSITION) {
+            return kind.word + "(" + written("", path) + ")";
+        }
         return written(kind != Kind.BODY || isReserved(path.getFirst()) ? kind.word : "", path);
     }
 
@@ -72,7 +78,7 @@ record Field(Kind kind, List<String> path) {
             return true;
         }
         for (Kind kind : Kind.values()) {
-            if (kind.word.equals(first) || first.equals("header")) {
+            if ((kind.word.equals(first) && kind != Kind.DISPOSITION) || first.equals("header")) {
                 return true;
             }
         }

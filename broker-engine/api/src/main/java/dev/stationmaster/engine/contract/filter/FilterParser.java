@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// any        = all { "or" all }
 /// all        = one { "and" one }
 /// one        = "not" one | "(" any ")" | comparison | text
-/// comparison = path operator value | path "exists"
+/// comparison = path operator value | path "exists" | "disposition(" path ")" operator value
 /// ```
 final class FilterParser {
     private static final int LENGTH_MAX = 4_000;
@@ -152,6 +152,9 @@ final class FilterParser {
         if (at >= text.length() || isWord("and") || isWord("or") || text.charAt(at) == ')') {
             throw wrong(at, at + 1, "expected a comparison, such as amount > 100 or \"text\"");
         }
+        if (text.startsWith(Kind.DISPOSITION.word + "(", at)) {
+            return disposition();
+        }
         Optional<Path> path = path();
         Optional<Operator> operator = path.isPresent() ? operator() : Optional.empty();
         if (operator.isEmpty()) {
@@ -165,6 +168,18 @@ final class FilterParser {
             }
             return new Comparison(field, Operator.EXISTS, Literal.ofText(""), null);
         }
+        return compare(field, operator.get());
+    }
+
+    private Comparison disposition() {
+        int start = at;
+        at += Kind.DISPOSITION.word.length() + 1;
+        Optional<Path> group = path();
+        Optional<Operator> operator = group.isPresent() && take(')') ? operator() : Optional.empty();
+        if (operator.isEmpty() || (operator.get() != Operator.EQUAL && operator.get() != Operator.DIFFERENT)) {
+            throw wrong(start, at, "expected a comparison such as disposition(billing) = skipped");
+        }
+        Field field = new Field(Kind.DISPOSITION, List.of(String.join(".", group.orElseThrow().steps)));
         return compare(field, operator.get());
     }
 
@@ -199,6 +214,7 @@ final class FilterParser {
                 LiteralParser.value(
                         new Token(token.from(), token.to(), token.text().toLowerCase(Locale.ROOT), token.isQuoted()),
                         operator);
+            case DISPOSITION -> LiteralParser.disposition(token);
             case SUBJECT, TEXT, HEADER, BODY -> LiteralParser.value(token, operator);
         };
         return new Comparison(field, operator, literal, null);
@@ -253,7 +269,8 @@ final class FilterParser {
             case "body" -> rest.isEmpty() ? Field.of(Kind.TEXT) : new Field(Kind.BODY, rest);
             default -> {
                 for (Kind kind : Kind.values()) {
-                    if (kind.word.equals(first) && rest.isEmpty() && (kind != Kind.SUBJECT || hasSubjects)) {
+                    boolean isBuiltIn = kind != Kind.DISPOSITION && (kind != Kind.SUBJECT || hasSubjects);
+                    if (kind.word.equals(first) && rest.isEmpty() && isBuiltIn) {
                         yield Field.of(kind);
                     }
                 }

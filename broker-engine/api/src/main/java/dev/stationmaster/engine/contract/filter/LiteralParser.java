@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.contract.filter;
 
+import dev.stationmaster.engine.contract.DispositionQuery;
 import dev.stationmaster.engine.input.Instants;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.Sizes;
@@ -121,5 +122,13 @@ final class LiteralParser {
                 throw token.error(String.valueOf(e.getMessage()));
             }
         }
+    }
+
+    static Literal disposition(Token token) {
+        if (!DispositionQuery.LABELS.contains(token.text())) {
+            throw token.error(
+                    "unknown disposition " + token.text() + "; expected " + String.join(", ", DispositionQuery.LABELS));
+        }
+        return Literal.ofText(token.text());
     }
 }

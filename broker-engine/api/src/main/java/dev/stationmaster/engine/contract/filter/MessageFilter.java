@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 /// headers.attempt >= 3 or size > 10KB     also sequence, time, producer
 /// headers.amqp.priority > 4               of AMQP messages: properties, and headers such as `headers.x-death.count`
 /// subject = orders.*.eu                  of streams: what it was published to, `*` and `>` as in NATS
+/// disposition(billing) = skipped         what became of it in a consumer group
 /// not (text contains "retry")             the payload as it stands; `"retry"` alone says the same
 /// customer.name matches "^Gr(a|e)y"       a regular expression; `customer exists`
 /// ```
@@ -64,6 +65,22 @@ public final class MessageFilter {
     /// The filter for the messages of one MQTT topic.
     public static String ofTopic(String topic) {
         return "headers." + TOPIC_HEADER + " = " + Literal.quoted(topic);
+    }
+
+    /// The filter for the messages that have one of these dispositions in a consumer group.
+    public static String ofDispositions(String group, List<String> labels) {
+        Field field = new Field(Field.Kind.DISPOSITION, List.of(group));
+        return labels.stream().map(label -> field + " = " + label).collect(Collectors.joining(" or "));
+    }
+
+    /// The consumer groups whose dispositions it compares, each once.
+    public List<String> groups() {
+        return comparisons.stream()
+                .map(Comparison::field)
+                .filter(field -> field.kind() == Field.Kind.DISPOSITION)
+                .map(field -> field.path().getFirst())
+                .distinct()
+                .toList();
     }
 
     public boolean matches(Candidate message) {

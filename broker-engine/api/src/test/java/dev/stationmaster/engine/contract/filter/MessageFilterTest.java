@@ -146,6 +146,8 @@ class MessageFilterTest {
             delimiter = '|',
             value = {
                 "''                | 0  | expected a comparison",
+                "disposition(a) = done | 17 | unknown disposition done; expected waiting, inflight",
+                "disposition(a > 1 | 0  | expected a comparison such as disposition(billing)",
                 "amount >          | 8  | missing value after >",
                 "amount => 5       | 7  | expected =, !=",
                 "(a = 1            | 0  | missing closing",
@@ -171,6 +173,16 @@ class MessageFilterTest {
         assertThat(wrong).hasMessageContaining(message);
         assertThat(wrong.from()).isEqualTo(from);
         assertThat(wrong.to()).isGreaterThanOrEqualTo(from);
+    }
+
+    @Test
+    void aDispositionNamesItsGroup() {
+        String text = MessageFilter.ofDispositions("7.eu", List.of("skipped", "dead-lettered"));
+        MessageFilter filter = MessageFilter.parse(text + " or disposition(mail.us) != waiting", ZONE);
+        assertThat(filter.groups()).containsExactly("7.eu", "mail.us");
+        assertThat(MessageFilter.parse(filter.toString(), ZONE)).hasToString(filter.toString());
+        assertThat(matches("disposition(billing) != skipped", ORDER)).isFalse();
+        assertThat(matches("disposition = open", "{\"disposition\":\"open\"}")).isTrue();
     }
 
     /// Only clients of streams choose subjects.
