@@ -175,8 +175,7 @@ public final class ConsumerState {
     /// What became of a message that is not in the backlog, provided that its filter matches.
     public Disposition disposition(long sequence) {
         DispositionRecord record = dispositions();
-        Disposition recorded = record == null ? Disposition.NOT_RECORDED : record.of(sequence);
-        return recorded == Disposition.ACKNOWLEDGED && needs(sequence) ? Disposition.NOT_RECORDED : recorded;
+        return record == null ? Disposition.NOT_RECORDED : record.of(sequence, needs(sequence));
     }
 
     /// The start of the sequences without a recorded disposition that lead up to this one.

@@ -63,6 +63,13 @@ public final class DispositionRecord {
         return sequence < recordedFrom ? Disposition.NOT_RECORDED : Disposition.ACKNOWLEDGED;
     }
 
+    /// @param isAhead whether the consumer would be offered the message, if it still existed
+    Disposition of(long sequence, boolean isAhead) {
+        Disposition recorded = of(sequence);
+        boolean isUnknown = recorded == Disposition.ACKNOWLEDGED && isAhead && sequence > disposedThrough;
+        return isUnknown ? Disposition.NOT_RECORDED : recorded;
+    }
+
     /// How many messages were forwarded, discarded or saved, or how many dead letters had that end.
     public long count(Disposition disposition) {
         return counts.getOrDefault(disposition, 0L);
@@ -103,7 +110,15 @@ public final class DispositionRecord {
                     .matching(first, Math.min(last, disposedThrough), Disposition.SKIPPED)
                     .forEach(part -> put(part.first(), part.last(), disposition));
         }
-        put(Math.max(first, disposedThrough + 1), last, disposition);
+        long from = Math.max(first, disposedThrough + 1);
+        if (disposition == Disposition.SKIPPED && from <= last) {
+            // A reset does not skip what was removed ahead of the consumer.
+            for (Entry removed : exceptions.matching(from, last, Disposition.REMOVED)) {
+                put(from, removed.first() - 1, disposition);
+                from = removed.last() + 1;
+            }
+        }
+        put(from, last, disposition);
     }
 
     /// After a reset has abandoned the backlog up to this sequence.

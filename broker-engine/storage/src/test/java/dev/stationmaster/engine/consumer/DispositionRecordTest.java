@@ -72,6 +72,24 @@ class DispositionRecordTest {
     }
 
     @Test
+    void aResetDoesNotSkipWhatWasRemovedAheadOfTheConsumer() {
+        record.onAbandoned(3, 4, Disposition.REMOVED);
+
+        record.onAbandoned(2, 5, SKIPPED);
+
+        assertThat(between(2, 5)).containsExactly(SKIPPED, Disposition.REMOVED, Disposition.REMOVED, SKIPPED);
+    }
+
+    @Test
+    void anAcknowledgedMessageStaysKnownAfterAResetHasGoneBackOverIt() {
+        record.onAcknowledged(2);
+        record.onReset(2);
+
+        assertThat(record.of(2, true)).isEqualTo(ACKNOWLEDGED);
+        assertThat(record.of(3, true)).isEqualTo(NOT_RECORDED);
+    }
+
+    @Test
     void anOfflineSessionKeepsFewRanges() {
         LongStream.rangeClosed(1, 1000).forEach(n -> record.onSettled(2 * n, Disposition.SAVED));
 
