@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.leader;
 
+import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.partition.Effect.BacklogDeleted;
 import dev.stationmaster.metadata.AuditEntry;
@@ -27,6 +28,7 @@ public final class DeletedBacklogs implements Consumer<BacklogDeleted>, AutoClos
     private static final class Unread {
         final Map<String, Long> byGroup = new TreeMap<>();
         boolean isExact = true;
+        boolean hasSharedSubscription;
     }
 
     private final Consumer<AuditEntry> log;
@@ -54,6 +56,7 @@ public final class DeletedBacklogs implements Consumer<BacklogDeleted>, AutoClos
         Unread unread = gathered.computeIfAbsent(new Deletion(station, backlog.cause()), _ -> new Unread());
         unread.byGroup.merge(backlog.consumer().name().replace('#', '.'), backlog.messages(), Long::sum);
         unread.isExact &= backlog.isExact();
+        unread.hasSharedSubscription |= backlog.consumer().metadata().containsKey(ConsumerConfig.TRANSIENT);
     }
 
     private synchronized void flush() {
@@ -76,7 +79,11 @@ public final class DeletedBacklogs implements Consumer<BacklogDeleted>, AutoClos
         int more = unread.byGroup.size() - GROUPS_NAMED_MAX;
         String all = more > 0 ? backlogs + ", and the backlogs of " + more + " more" : backlogs;
         return switch (deletion.cause()) {
-            case STATION_DELETED -> "Station " + deletion.station() + " was deleted with " + all;
+            case STATION_DELETED ->
+                "Station " + deletion.station() + " was deleted with " + all
+                        + (unread.hasSharedSubscription
+                                ? "; a shared MQTT subscription that has a member keeps a copy"
+                                : "");
             case GROUP_DELETED -> "Deleting a group of station " + deletion.station() + " dropped " + all;
             case LAST_MEMBER_LEFT ->
                 "The last member of a group of station " + deletion.station() + " deleted it, which dropped " + all;

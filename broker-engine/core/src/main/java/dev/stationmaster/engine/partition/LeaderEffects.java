@@ -56,11 +56,10 @@ final class LeaderEffects {
                 : Optional.of(new Effect.BacklogDeleted(partition, consumer.config(), cause, messages, isExact));
     }
 
-    /// Temporary readers are not meant to read everything. MQTT copies its backlogs out of a station that is deleted,
-    /// and reports what it cannot keep.
+    /// Temporary readers are not meant to read everything. MQTT copies its sessions' backlogs out of a station that is
+    /// deleted, and reports what it cannot keep.
     private static boolean isExpected(ConsumerConfig consumer, Effect.BacklogDeleted.Cause cause) {
         return !consumer.durable()
-                || consumer.metadata().containsKey(ConsumerConfig.TRANSIENT)
                 || consumer.name().startsWith("stationmaster-cli-")
                 || (cause == Effect.BacklogDeleted.Cause.STATION_DELETED
                         && consumer.name().startsWith("mqtt-"));
