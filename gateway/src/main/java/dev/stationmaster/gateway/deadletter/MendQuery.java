@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /// How dead letters can be mended: beside a good message, and tried. Changes nothing.
 public final class MendQuery {
-    /// Good messages of a station, the one to show first.
+    /// Good messages of a dead letter's station, the one to show first.
     public interface Examples {
-        List<Good> of(String station) throws InterruptedException;
+        List<Good> of(DeadLetter letter) throws InterruptedException;
     }
 
     private final DeadLetterStore letters;
@@ -36,7 +36,7 @@ public final class MendQuery {
         DeadLetter letter = letters.byId(id)
                 .orElseThrow(() -> new Refusal(
                         Refusal.Kind.UNKNOWN, "SM-DEAD-LETTER-UNKNOWN", "Dead letter " + id + " not found"));
-        List<Good> good = examples.of(letter.station());
+        List<Good> good = examples.of(letter);
         Suggestion suggestion = Suggestion.of(
                 letter.payload(),
                 good.stream()

@@ -4,6 +4,7 @@ import dev.stationmaster.gateway.contract.LetterComparison;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
+import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,14 +34,12 @@ public final class GoodMessages {
             "forwarded",
             "discarded");
 
-    /// A message that its groups have only skipped or lost is never an example.
+    /// A message that its groups have not processed is no example: it may have the same defect.
     private static final List<Predicate<Message>> PREFERENCES = List.of(
             any("acknowledged").and(message -> dispositions(message).allMatch("acknowledged"::equals)),
             any("acknowledged"),
             any("not-recorded"),
-            any("waiting")
-                    .or(any("inflight"))
-                    .or(message -> dispositions(message).allMatch("before-start"::equals)));
+            message -> message.delivery().isEmpty());
 
     private final MessagesQuery messages;
     private final DeadLetterStore letters;
@@ -50,9 +49,10 @@ public final class GoodMessages {
         this.letters = letters;
     }
 
-    /// Whole, newest first. Those that all groups have acknowledged come first, then those that any group has; the
-    /// others may yet be rejected.
-    public List<LetterComparison.Good> of(String station) throws InterruptedException {
+    /// Whole, newest first. Those that all groups have acknowledged come first, then those that any group has. For a
+    /// schema violation, any stored message will do, because it has passed the schema.
+    public List<LetterComparison.Good> of(DeadLetter failed) throws InterruptedException {
+        String station = failed.station();
         Set<MessagePlace> dead = letters.list(DeadLetterStore.Filter.ofStation(station, DEAD_MAX, 0)).stream()
                 .map(letter -> new MessagePlace(letter.partition(), letter.sequence()))
                 .collect(Collectors.toSet());
@@ -74,7 +74,7 @@ public final class GoodMessages {
                         .map(preferred -> candidates.stream().filter(preferred).toList())
                         .filter(found -> !found.isEmpty())
                         .findFirst()
-                        .orElse(List.of()));
+                        .orElse(failed.kind() == DeadLetter.Kind.SCHEMA ? candidates : List.of()));
     }
 
     private static Predicate<Message> any(String disposition) {
