@@ -1,0 +1,78 @@
+package dev.stationmaster.desktop.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.testing.LongRunOnly;
+import dev.stationmaster.testing.StartsProcesses;
+import dev.stationmaster.testing.TestRun;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Real clients of every protocol and a random operator use a cluster, and what it displays must agree with their logs
+/// (testing.md#accounting-test). The scenario is in `npm/accounting`.
+@NeedsPosix
+@StartsProcesses
+class AccountingTest {
+    private static final Path SCRIPT =
+            Product.root().resolve("app-desktop/system-tests/src/test/npm/accounting/run.mjs");
+    private static final int WAVE_SEEDS = 20;
+    private static final Duration WAVE_TIMEOUT = Duration.ofMinutes(20);
+
+    @Test
+    void everyMessageIsAccountedForOnOneNode() {
+        assertSeedsPass(1, TestRun.seed(), TestRun.repetitions(5, 160));
+    }
+
+    @Test
+    @LongRunOnly
+    void everyMessageIsAccountedForOnThreeNodes() {
+        assertSeedsPass(3, TestRun.seed() + 160, 40);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @LongRunOnly
+    void aRevertedFixIsFound(RevertedFix fix, @TempDir Path directory) throws IOException {
+        Map<String, String> environment = Map.of(
+                "STATIONMASTER_JAVA_OPTIONS",
+                RunningCluster.ENVIRONMENT.get("STATIONMASTER_JAVA_OPTIONS") + " " + fix.agentOption(directory));
+        Path data = Product.newData("accounting");
+        try (RunningCluster cluster = start(1, data, environment)) {
+            Product.Result result = runWave(cluster, 1, WAVE_SEEDS, "--first-failure");
+            String failure = result.out().substring(Math.max(0, result.out().indexOf("FAILED")));
+            System.out.println(fix + ": " + failure.strip());
+            assertThat(failure).containsPattern(fix.symptom);
+        }
+        Product.delete(data);
+    }
+
+    private static void assertSeedsPass(int nodes, long firstSeed, int seeds) {
+        Path data = Product.newData("accounting");
+        try (RunningCluster cluster = start(nodes, data, Map.of())) {
+            for (int done = 0; done < seeds; done += WAVE_SEEDS) {
+                Product.Result result = runWave(cluster, firstSeed + done, Math.min(WAVE_SEEDS, seeds - done), "");
+                System.out.println(result.out().strip());
+                assertThat(result.exit()).as("%s%s", result.out(), result.err()).isZero();
+            }
+        }
+        Product.delete(data);
+    }
+
+    private static RunningCluster start(int nodes, Path data, Map<String, String> environment) {
+        String[] options = {"--nodes", "" + nodes, "--protocols", "mqtt,amqp,grpc", "--disk-limit", "20MB"};
+        return RunningCluster.start(Product.interruptibleCommand(), environment, data, options);
+    }
+
+    private static Product.Result runWave(RunningCluster cluster, long firstSeed, int seeds, String option) {
+        return Product.run(
+                WAVE_TIMEOUT,
+                List.of("node", SCRIPT.toString(), cluster.ready().toString(), "" + firstSeed, "" + seeds, option));
+    }
+}

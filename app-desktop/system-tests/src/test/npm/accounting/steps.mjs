@@ -1,0 +1,199 @@
+// The operations of clients and operators. Each changes the cluster, and the model by what its client was told.
+// A step returns false if it does not apply.
+import assert from "node:assert/strict";
+import { ROOT, eventually } from "./cluster.mjs";
+import { checkReport } from "./displays.mjs";
+import { DEAD, WAITING } from "./model.mjs";
+import { PROTOCOLS } from "./scenario.mjs";
+
+const times = (count, make) => Array.from({ length: count }, make);
+
+export async function publish(scenario) {
+  const { random, queue, station } = scenario;
+  // Only an AMQP publisher hears of a full queue, and MQTT topics do not reach a queue.
+  const protocol = queue ? random.of(queue.overflow ? ["amqp"] : ["amqp", "amqp", "sdk", "nats", "grpc"]) : random.of(PROTOCOLS);
+  const messages = times(2 + random.below(7), () => scenario.newMessage(queue?.maxPriority && random.oneIn(3) ? { priority: 5 } : {}));
+  await scenario.publish(protocol, messages, () => queue?.overflow && station.groups[0].backlog.length >= queue.maxLength);
+}
+
+async function work(scenario) {
+  const { random, station } = scenario;
+  const group = random.of(station.groups.filter((each) => station.deliverable(each).length > 0));
+  if (!group) return false;
+  return scenario.work(group, 1 + random.below(5), () => random.of(["ack", "ack", "ack", "ack", "reject", "reject", "retry", "hold"]));
+}
+
+/** A message expires only at the head of its queue, so the queue is emptied first. */
+async function expire(scenario) {
+  const [group] = scenario.station.groups;
+  if (!scenario.queue) return false;
+  await scenario.work(group, Infinity, () => "ack");
+  await scenario.check();
+  if (group.backlog.length > 0) return undefined;
+  return scenario.publish("amqp", times(3, () => scenario.newMessage({ expiration: "1" })));
+}
+
+async function reset(scenario) {
+  const { cluster, random, station } = scenario;
+  if (station.stored.length === 0) return false;
+  const group = random.of(station.groups);
+  // An MQTT session does not deliver what is older than its subscription, also after a reset.
+  if (group.having("before-start").some((message) => message.isStored)) return false;
+  const to = random.of(["back", "back", "back", "newest", "sequence", "start"]);
+  const at = { back: 1 + random.below(3), sequence: random.of(station.stored).sequence }[to];
+  const done = await cluster.call("POST", "groups/reset", { groups: [{ station: station.name, group: group.name }], to, at });
+  const [{ before, next }] = done.partitions;
+  scenario.log.push(`  ${group.name} to ${to} ${at ?? ""}: from ${before} to ${next}, ${done.skipped} skipped`);
+  const skipped = to === "back" || next < before ? [] : group.backlog.filter((message) => message.sequence < next);
+  const again = station.stored.filter((message) => message.sequence >= next && group.fates.get(message) !== WAITING);
+  assert.equal(done.skipped, skipped.length, `messages that a reset to "${to}" skips`);
+  again.forEach((message) => group.set(message, WAITING));
+  skipped.forEach((message) => station.settle(group, message, "skipped", "reset"));
+  if (!random.oneIn(3)) return undefined;
+
+  await scenario.check();
+  scenario.log.push("  undo");
+  await cluster.call("POST", `undo/${done.undo}`, {});
+  skipped.filter((message) => message.isStored).forEach((message) => group.set(message, WAITING));
+  again.forEach((message) => station.settle(group, message, "skipped", "reset"));
+  return undefined;
+}
+
+async function purge({ cluster, station }) {
+  await cluster.call("POST", `stations/${station.name}/purge`, {});
+  station.stored.forEach((message) => station.remove(message, "purge"));
+}
+
+async function deleteMessage(scenario) {
+  const { cluster, station } = scenario;
+  const message = scenario.random.of(station.stored);
+  if (!message) return false;
+  scenario.log.push(`  ${message.sequence}`);
+  await cluster.call("POST", `stations/${station.name}/messages/delete`, { messages: [{ partition: 1, sequence: message.sequence }] });
+  return station.remove(message, "delete");
+}
+
+function pickDeadLetter(scenario, isSuitable = () => true) {
+  const message = scenario.random.of(scenario.station.deadLetters.filter(isSuitable));
+  if (!message) return {};
+  scenario.log.push(`  ${message.sequence}`);
+  return { message, id: scenario.deadLetters.find((letter) => letter.sequence === message.sequence).id };
+}
+
+async function drop(scenario) {
+  const { message, id } = pickDeadLetter(scenario);
+  if (!message) return false;
+  assert.equal((await scenario.cluster.call("POST", "deadletters/drop", { ids: [id] })).dropped, 1, "dropped dead letters");
+  return scenario.station.endDeadLetter(message, "dropped");
+}
+
+async function runJob(cluster, request) {
+  const { id } = await cluster.call("POST", "jobs", { kind: "resend-dead-letters", ...request });
+  return eventually(async () => {
+    const job = await cluster.call("GET", `jobs/${id}`);
+    assert.equal(job.done + job.failed + job.skipped, 1, JSON.stringify(job));
+    return job;
+  });
+}
+
+/** NATS clients cannot receive a resent dead letter. The group has no backlog, so the member gets nothing else. */
+async function resend(scenario) {
+  const { cluster, station } = scenario;
+  const groupOf = (message) => station.groups.find((group) => message.deadIn.has(group.name));
+  const { message, id } = pickDeadLetter(scenario, (dead) => dead.deadIn.size === 1 && groupOf(dead).fates.get(dead) === DEAD && groupOf(dead).protocol !== "nats");
+  if (!message) return false;
+  const group = groupOf(message);
+  await scenario.work(group, Infinity, () => "ack");
+  await scenario.check();
+  const member = await scenario.join(group);
+  await eventually(async () => assert.equal((await runJob(cluster, { ids: [id] })).done, 1, "dead letters that reached a member"));
+  const delivery = await eventually(async () => await member.next() ?? assert.fail("the resent dead letter does not arrive"));
+  assert.equal(delivery.id, message.id, "the ID of the resent message");
+  delivery.ack();
+  await member.close();
+  return station.endDeadLetter(message, "resent");
+}
+
+async function republish(scenario) {
+  const { cluster, station, queue } = scenario;
+  const { message, id } = station.groups[0].backlog.length >= queue?.maxLength ? {} : pickDeadLetter(scenario);
+  if (!message) return false;
+  const copy = scenario.newMessage({ key: message.key });
+  assert.equal((await runJob(cluster, { ids: [id], toStation: station.name, edits: [`id=${copy.id}`] })).done, 1, "republished dead letters");
+  station.add(copy);
+  return station.endDeadLetter(message, "republished");
+}
+
+/** Runs a deletion, and expects a report of each group's backlog. */
+async function deleteWithReport({ cluster, station }, groups, deletion) {
+  const afterId = (await cluster.call("GET", "activity?limit=1")).entries[0].id;
+  await deletion();
+  for (const group of groups.filter((each) => each.backlog.length > 0)) {
+    await eventually(() => checkReport(cluster, station, group, group.backlog.length, afterId));
+  }
+}
+
+/** Deletes a group, and creates a new one of that name. */
+async function destroy(scenario) {
+  const { cluster, station } = scenario;
+  if (scenario.queue) return false;
+  const group = scenario.random.of(station.groups);
+  scenario.log.push(`  ${group.name}`);
+  await deleteWithReport(scenario, [group], async () => {
+    if (group.protocol === "session") {
+      await cluster.call("POST", "mqtt/sessions/delete", { clientId: station.name });
+    } else if (group.protocol === "sdk" && Object.keys(group.policy).length === 0) {
+      const member = await scenario.join(group);
+      await member.destroy();
+      await member.close();
+    } else {
+      await cluster.call("DELETE", `groups/${station.name}/${group.name}`);
+    }
+  });
+  station.removeGroup(group);
+  await scenario.check();
+  return scenario.addGroup(group.name, group.protocol);
+}
+
+/** The application gets new credentials, and its previous user is deleted. */
+async function replaceUser(scenario) {
+  const { cluster, login } = scenario;
+  const next = { username: `${scenario.name}-${scenario.log.length}`, password: "long-enough" };
+  await cluster.call("POST", "users", { name: next.username, password: next.password });
+  scenario.login = next;
+  if (login !== ROOT) await cluster.call("DELETE", `users/${login.username}`);
+}
+
+/** A step appears as often as it is to be chosen. */
+export const STEPS = [
+  publish, publish, publish, work, work, work, work, work, work, expire, reset, reset, reset,
+  purge, deleteMessage, drop, drop, resend, resend, republish, destroy, replaceUser,
+];
+
+/** Leaves a message unacknowledged in each group that has a backlog. */
+export async function hold(scenario) {
+  for (const group of scenario.station.groups) await scenario.work(group, 1, () => "hold");
+}
+
+/** On a full node, publishing may fail, and groups that need no record of their own keep working. */
+export async function useFullDisk(scenario) {
+  if (!scenario.queue) await scenario.publish(scenario.random.of(["nats", "grpc"]), [scenario.newMessage({})], () => true);
+  const group = scenario.station.groups.find((each) => ["sdk", "nats", "grpc"].includes(each.protocol));
+  if (group) await scenario.work(group, 2, () => "ack");
+}
+
+/** Every message of a backlog must still be obtainable. */
+export async function drain(scenario) {
+  const { cluster, station } = scenario;
+  await cluster.call("POST", "deadletters/drop", { station: station.name });
+  station.deadLetters.forEach((message) => station.endDeadLetter(message, "dropped"));
+  for (const group of station.groups) await scenario.work(group, Infinity, () => "ack");
+}
+
+/** MQTT keeps the backlog of a session, so that is not reported. */
+export async function deleteStation(scenario) {
+  const { cluster, station, queue } = scenario;
+  await deleteWithReport(scenario, station.groups.filter((group) => group.protocol !== "session"), () => cluster.call("DELETE", `stations/${station.name}`));
+  if (scenario.forwards) await cluster.call("DELETE", `stations/${queue.deadLetterRoutingKey}`);
+  if (station.groups.some((group) => group.protocol === "session")) await cluster.call("POST", "mqtt/sessions/delete", { clientId: station.name });
+}
