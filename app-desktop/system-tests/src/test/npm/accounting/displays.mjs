@@ -67,7 +67,7 @@ export async function checkComparison(cluster, station, letter) {
 /** An entry of the audit log must give the number of a backlog that was deleted. */
 export async function checkReport(cluster, station, group, count, afterId) {
   const { entries } = await cluster.call("GET", "activity?limit=1000");
-  const reports = entries.filter((entry) => entry.id > afterId && entry.action === "unread-removed" && entry.target === station.name);
+  const reports = entries.filter((entry) => entry.id > afterId && entry.action.startsWith("unread-removed") && entry.target === station.name);
   const expected = new RegExp(`\\b${count} unread messages? of group ${group.name}\\b`);
   assert(reports.some((entry) => expected.test(entry.message)), `no report matches ${expected}: ${reports.map((entry) => entry.message)}`);
 }

@@ -8,13 +8,18 @@ public final class UnreadReports {
     public static final String REMOVED = "unread-removed";
     public static final String EXPIRING = "unread-expiring";
 
-    /// A report that makes no event, because a recent one of the same kind did.
+    /// A report that makes no event, because a recent one of the same kind did or the deletion is routine.
     private static final String REMOVED_AGAIN = "unread-removed-again";
 
     private UnreadReports() {}
 
     public static AuditEntry removedAgain(String station, String message, Instant at) {
         return new AuditEntry(0, station, REMOVED_AGAIN, station, message, "system", "", at);
+    }
+
+    public static AuditEntry withoutEvent(AuditEntry report) {
+        return new AuditEntry(
+                0, report.station(), REMOVED_AGAIN, report.target(), report.message(), "system", "", report.at());
     }
 
     /// @param isStationDeleted its entries are deleted with a station, so this one must not be among them

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.message;
 
+import dev.stationmaster.engine.contract.filter.MessageFilter;
 import dev.stationmaster.gateway.contract.LetterComparison;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
@@ -22,6 +23,7 @@ public final class GoodMessages {
     /// The search for an acknowledged message ends after so many pages.
     private static final int PAGES_MAX = 20;
 
+    private static final int GROUPS_SEARCHED_MAX = 10;
     private static final int DEAD_MAX = 10_000;
 
     private static final Set<String> FAILURES = Set.of(
@@ -38,8 +40,7 @@ public final class GoodMessages {
     private static final List<Predicate<Message>> PREFERENCES = List.of(
             any("acknowledged").and(message -> dispositions(message).allMatch("acknowledged"::equals)),
             any("acknowledged"),
-            any("not-recorded"),
-            message -> message.delivery().isEmpty());
+            any("not-recorded"));
 
     private final MessagesQuery messages;
     private final DeadLetterStore letters;
@@ -58,23 +59,39 @@ public final class GoodMessages {
                 .collect(Collectors.toSet());
         List<Message> candidates = new ArrayList<>();
         String from = "newest";
+        String where = "";
         for (int page = 0;
                 page < PAGES_MAX && from != null && candidates.stream().noneMatch(any("acknowledged"));
                 page++) {
-            MessagesView view = messages.page(station, 0, from, PAGE, "", Duration.ZERO);
+            MessagesView view = messages.page(station, 0, from, PAGE, where, Duration.ZERO);
             view.messages().stream()
                     .filter(message -> !dead.contains(new MessagePlace(message.partition(), message.sequence())))
                     .filter(message -> dispositions(message).noneMatch(FAILURES::contains))
                     .forEach(candidates::add);
             from = view.next();
+            where = where.isEmpty() ? processedByAnyGroup(view) : where;
         }
+        boolean isAnyStoredGood = failed.kind() == DeadLetter.Kind.SCHEMA
+                || messages.groupsOf(station).isEmpty();
         return whole(
                 station,
                 PREFERENCES.stream()
                         .map(preferred -> candidates.stream().filter(preferred).toList())
                         .filter(found -> !found.isEmpty())
                         .findFirst()
-                        .orElse(failed.kind() == DeadLetter.Kind.SCHEMA ? candidates : List.of()));
+                        .orElse(isAnyStoredGood ? candidates : List.of()));
+    }
+
+    /// A search passes a long backlog much faster than pages do. Empty if no group records dispositions.
+    private static String processedByAnyGroup(MessagesView page) {
+        return page.messages().stream()
+                .flatMap(message -> message.delivery().stream())
+                .filter(delivery -> delivery.disposition() != null)
+                .map(MessagesView.Delivery::group)
+                .distinct()
+                .limit(GROUPS_SEARCHED_MAX)
+                .map(group -> MessageFilter.ofDispositions(group, List.of("acknowledged", "not-recorded")))
+                .collect(Collectors.joining(" or "));
     }
 
     private static Predicate<Message> any(String disposition) {

@@ -91,6 +91,10 @@ public final class MessagesQuery {
         // The picture lacks the terms of its schemas.
         StationsReply.Station station = stations.get(name);
         String filter = checked(where, station.name());
+        if (!filter.isEmpty()) {
+            figures.ifPresent(known -> requireDispositions(
+                    known, MessageFilter.parse(filter, ZoneOffset.UTC).groups()));
+        }
         int atMost = Math.clamp(limit, 1, LIMIT_MAX);
         BrowsePosition position = BrowsePosition.parse(from);
         boolean isFollowing = wait.isPositive() && !position.isDown();
@@ -139,6 +143,20 @@ public final class MessagesQuery {
                 page.next().orElse(null),
                 null,
                 page.ends());
+    }
+
+    private static void requireDispositions(StationFigures station, List<String> groups) {
+        for (String group : groups) {
+            if (!RecordedDispositions.isRecording(station, group)) {
+                throw Refusal.invalid("Invalid filter: station "
+                        + station.facts().name() + " has no consumer group " + group + " that records dispositions");
+            }
+        }
+    }
+
+    /// Empty also for a station that has not been polled yet.
+    List<GroupFigures> groupsOf(String station) {
+        return watch.look().station(station).map(StationFigures::groups).orElse(List.of());
     }
 
     private static Set<Integer> unresponsive(Optional<StationFigures> figures) {

@@ -50,6 +50,14 @@ record RecordedDispositions(BrokerLink link) {
                 .toList();
     }
 
+    static boolean isRecording(StationFigures station, String name) {
+        return station.groups().stream()
+                .filter(group -> group.name().equals(name))
+                .flatMap(group -> group.partitions().stream())
+                .map(on -> on.consumer().ledger())
+                .anyMatch(ledger -> ledger != null && ledger.dispositions() != null);
+    }
+
     /// A leader of an earlier release would not respond.
     private static boolean isRecording(StationFigures station, int partition) {
         return station.groups().stream()

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
@@ -9,6 +10,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.link.LinkException;
+import dev.stationmaster.desktop.link.MessageQuery;
 import dev.stationmaster.gateway.contract.ActivityView;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.DispositionCounts;
@@ -94,6 +96,13 @@ class DispositionsTest {
 
         assertThat(link.compare(id).good().sequence()).isOne();
 
+        assertThat(link.messages("disposed-fixed", new MessageQuery(0, "oldest", "disposition(billing) != skipped", 9))
+                        .messages())
+                .extracting(MessagesView.Message::sequence)
+                .containsExactly(1L, 2L);
+        assertThatThrownBy(() -> link.messages(
+                        "disposed-fixed", new MessageQuery(0, "oldest", "disposition(biling) = skipped", 9)))
+                .hasMessageContaining("has no consumer group biling");
         run("dls resend " + id + " --to-station disposed-fixed");
         awaitDispositions("disposed-fixed", "billing", "acknowledged", "republished");
         run("station rm disposed-fixed --yes");

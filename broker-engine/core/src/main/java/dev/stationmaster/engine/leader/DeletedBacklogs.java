@@ -29,6 +29,7 @@ public final class DeletedBacklogs implements Consumer<BacklogDeleted>, AutoClos
         final Map<String, Long> byGroup = new TreeMap<>();
         boolean isExact = true;
         boolean hasSharedSubscription;
+        boolean hasOtherGroup;
     }
 
     private final Consumer<AuditEntry> log;
@@ -56,16 +57,22 @@ public final class DeletedBacklogs implements Consumer<BacklogDeleted>, AutoClos
         Unread unread = gathered.computeIfAbsent(new Deletion(station, backlog.cause()), _ -> new Unread());
         unread.byGroup.merge(backlog.consumer().name().replace('#', '.'), backlog.messages(), Long::sum);
         unread.isExact &= backlog.isExact();
-        unread.hasSharedSubscription |= backlog.consumer().metadata().containsKey(ConsumerConfig.TRANSIENT);
+        boolean isShared = backlog.consumer().metadata().containsKey(ConsumerConfig.TRANSIENT);
+        unread.hasSharedSubscription |= isShared;
+        unread.hasOtherGroup |= !isShared;
     }
 
     private synchronized void flush() {
-        gathered.forEach((deletion, unread) -> log.accept(UnreadReports.removed(
-                deletion.station(),
-                deletion.cause() == BacklogDeleted.Cause.STATION_DELETED,
-                describe(deletion, unread),
-                Instant.now())));
+        gathered.forEach((deletion, unread) -> log.accept(report(deletion, unread)));
         gathered.clear();
+    }
+
+    /// A shared MQTT subscription ends whenever its last member leaves, so its backlog alone makes no event.
+    private static AuditEntry report(Deletion deletion, Unread unread) {
+        boolean isStationDeleted = deletion.cause() == BacklogDeleted.Cause.STATION_DELETED;
+        AuditEntry report =
+                UnreadReports.removed(deletion.station(), isStationDeleted, describe(deletion, unread), Instant.now());
+        return unread.hasOtherGroup ? report : UnreadReports.withoutEvent(report);
     }
 
     private static String describe(Deletion deletion, Unread unread) {

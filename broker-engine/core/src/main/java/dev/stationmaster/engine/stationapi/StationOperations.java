@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ public final class StationOperations {
     private final ClientRoster roster;
     private final ResentAcks resentAcks;
     private final DeletionHook deletions;
+    private final AtomicLong nextUnreadEventNanos = new AtomicLong(System.nanoTime());
 
     /// An operation was refused or could not be completed.
     public static final class Failure extends RuntimeException {
@@ -205,9 +207,17 @@ public final class StationOperations {
         stations.changes().tellOfStation(from, action, station.name(), message);
     }
 
-    /// Does not block.
+    /// Writes to the audit log, and makes at most one event an hour. Does not block.
     public void reportUnreadRemoved(String station, String message) {
-        stations.changes().log().accept(UnreadReports.removed(station, false, message, Instant.now()));
+        long now = System.nanoTime();
+        long due = nextUnreadEventNanos.get();
+        boolean isEvent = now - due >= 0 && nextUnreadEventNanos.compareAndSet(due, now + TimeUnit.HOURS.toNanos(1));
+        stations.changes()
+                .log()
+                .accept(
+                        isEvent
+                                ? UnreadReports.removed(station, false, message, Instant.now())
+                                : UnreadReports.removedAgain(station, message, Instant.now()));
     }
 
     /// Records a group's member, which is active until [#removeMember] or [#onDisconnected].

@@ -104,6 +104,11 @@ public final class PartitionLog {
                 page.through());
     }
 
+    /// Whether it takes no messages, as while a backup is restored into it.
+    public boolean isSealed() {
+        return part(call("STREAM.INFO." + partition.name(), ""), "config").flag("sealed");
+    }
+
     /// Removes the messages with a topic key below a sequence. Pending schedules stay.
     ///
     /// @return how many

@@ -112,6 +112,15 @@ public final class StationAdministration {
 
     /// Creates a group, or applies what [GroupSpec] changes of an existing one. It writes to the log either way.
     public CompletableFuture<Void> declareGroup(String stationName, GroupSpec spec) {
+        return putGroup(stationName, spec, true);
+    }
+
+    /// As [#declareGroup], but an existing group keeps its filters and metadata.
+    public CompletableFuture<Void> createGroup(String stationName, GroupSpec spec) {
+        return putGroup(stationName, spec, false);
+    }
+
+    private CompletableFuture<Void> putGroup(String stationName, GroupSpec spec, boolean changesExisting) {
         return run(() -> {
             requireName("Group", spec.name());
             StationRef station = readable(stationName);
@@ -125,7 +134,11 @@ public final class StationAdministration {
                     spec.name(),
                     spec.ackWait().toMillis(),
                     spec.startsAtEnd(),
-                    (draft, partition) -> spec.applyTo(draft, partition, identity.lang()),
+                    (draft, partition) -> {
+                        if (changesExisting || draft.maxWaiting == 0) {
+                            spec.applyTo(draft, partition, identity.lang());
+                        }
+                    },
                     () -> operations.audit(identity, "group-create", station, created));
         });
     }

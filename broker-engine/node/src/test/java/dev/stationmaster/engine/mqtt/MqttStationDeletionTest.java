@@ -387,7 +387,7 @@ class MqttStationDeletionTest extends MqttClusterSupport {
     @Test
     void messagesThatAreStoredAfterTheCopyAreCounted() throws Exception {
         cluster.createStation("late", 1);
-        sleep("late", "late/#");
+        sleep("late", "late/set");
         flood("late/set", 2);
         StationServices services = cluster.services(1);
         Station station =
@@ -401,6 +401,7 @@ class MqttStationDeletionTest extends MqttClusterSupport {
         assertThat(backlogs.save(List.of())).isEmpty();
         assertThat(backlogs.countStoredSince()).isZero();
         flood("late/set", 3);
+        flood("late/other", 4);
         assertThat(backlogs.countStoredSince()).isEqualTo(3);
         delete("late");
     }

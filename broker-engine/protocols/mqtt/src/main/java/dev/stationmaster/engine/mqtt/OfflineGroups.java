@@ -5,6 +5,7 @@ import static dev.stationmaster.engine.stationclient.BlockingCalls.await;
 import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.GroupSpec;
 import dev.stationmaster.engine.stationclient.KeyFilter;
+import dev.stationmaster.engine.stationclient.PartitionLog;
 import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException;
@@ -29,6 +30,9 @@ final class OfflineGroups {
     private final StationClient node;
     private final AtomicBoolean isRunning = new AtomicBoolean();
     private final Map<String, Checked> checked = new ConcurrentHashMap<>();
+
+    /// At the last check; negative before the first.
+    private volatile long newestStationId = -1;
 
     /// @param connection the session's last one
     private record Checked(String connection, long newestStationId) {}
@@ -57,11 +61,16 @@ final class OfflineGroups {
                 .mapToLong(Station::id)
                 .max()
                 .orElse(0);
+        long previous = newestStationId < 0 ? newest : newestStationId;
+        newestStationId = newest;
         index.summaries().forEach((name, summary) -> {
             Checked current = new Checked(summary.presence().connection(), newest);
             if (summary.presence().state() == SessionRecord.State.DISCONNECTED && !current.equals(checked.get(name))) {
                 try {
-                    check(name);
+                    check(
+                            name,
+                            checked.getOrDefault(name, new Checked("", previous))
+                                    .newestStationId());
                     checked.put(name, current);
                 } catch (StationException e) {
                     LOG.debug("Failed to create the groups of {}; will retry: {}", name, e.getMessage());
@@ -71,7 +80,9 @@ final class OfflineGroups {
     }
 
     /// The groups are created before they are recorded, because a connection takes a recorded group to be complete.
-    private void check(String name) {
+    ///
+    /// @param knownStationId up to this station, a missing shared group may have been deleted by a user
+    private void check(String name, long knownStationId) {
         SessionRecords.Revised found = sessions.find(name);
         if (found == null || found.record().presence().state() != SessionRecord.State.DISCONNECTED) {
             return;
@@ -94,7 +105,7 @@ final class OfflineGroups {
             List<KeyFilter> keys = List.copyOf(source.keys());
             if (!source.isShared() && groups.putIfAbsent(station.id(), station.name()) == null) {
                 createIfMissing(station, SessionSources.ownGroup(name, keys, true));
-            } else if (source.isShared() && isOlder(filters, source)) {
+            } else if (source.isShared() && station.id() > knownStationId && isOlder(filters, source)) {
                 createIfMissing(station, SessionSources.sharedGroup(source.key().sharedGroup(), keys, true));
             }
         }
@@ -109,9 +120,13 @@ final class OfflineGroups {
                         && subscription.isOlderThan(shared.station().id()));
     }
 
+    /// A restore brings the groups of its backup, so it must end first.
     private void createIfMissing(Station station, GroupSpec group) {
+        if (stations.partitionsOf(station.name()).stream().anyMatch(PartitionLog::isSealed)) {
+            throw BlockingCalls.unavailable("station " + station.name() + " is being restored");
+        }
         if (await(node.admin().describeGroup(station.name(), group.name())).isEmpty()) {
-            await(node.admin().declareGroup(station.name(), group).thenApply(_ -> true));
+            await(node.admin().createGroup(station.name(), group).thenApply(_ -> true));
         }
     }
 

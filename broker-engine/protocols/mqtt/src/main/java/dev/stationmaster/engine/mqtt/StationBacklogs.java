@@ -19,6 +19,7 @@ import dev.stationmaster.engine.stationclient.TopicRights;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,8 +53,10 @@ final class StationBacklogs {
     private final Semaphore slots = new Semaphore(CONCURRENCY);
     private final List<CompletableFuture<String>> results = new ArrayList<>();
 
-    /// By partition: the lowest sequence at which a subscriber's copies ended.
-    private final Map<Integer, Long> copiedThrough = new ConcurrentHashMap<>();
+    /// The lowest sequence at which the copies of each selection ended.
+    private final Map<Selection, Long> copiedThrough = new ConcurrentHashMap<>();
+
+    private record Selection(PartitionLog log, Set<KeyFilter> keys) {}
 
     /// What is copied for one session, and why.
     ///
@@ -94,8 +97,7 @@ final class StationBacklogs {
                 results.add(CompletableFuture.completedFuture(stored.key() + " (" + e.getMessage() + ")"));
                 continue;
             }
-            if (session.presence().isExpired(System.currentTimeMillis())
-                    || !rightsOf(session).mayReadSomeIn(station.name())) {
+            if (hasEnded(session.presence()) || !rightsOf(session).mayReadSomeIn(station.name())) {
                 continue;
             }
             start(session.clientId(), () -> saveSession(stored.key(), session));
@@ -118,13 +120,27 @@ final class StationBacklogs {
                 .toList();
     }
 
-    /// How many messages the station has stored since [#save] read it. Only publishes to topics wait for a deletion.
+    /// A lower bound of the subscribers' messages that were stored since [#save] read them. Only publishes to topics
+    /// wait for a deletion.
     long countStoredSince() {
-        return partitions.stream()
-                .filter(log -> copiedThrough.containsKey(log.number()))
-                .mapToLong(
-                        log -> Math.max(0, log.usage().lastSequence() - copiedThrough.getOrDefault(log.number(), 0L)))
-                .sum();
+        Map<PartitionLog, Long> lastSequences = new HashMap<>();
+        try {
+            return copiedThrough.entrySet().stream()
+                    .filter(copied -> copied.getValue()
+                            < lastSequences.computeIfAbsent(
+                                    copied.getKey().log(), log -> log.usage().lastSequence()))
+                    .limit(CONCURRENCY)
+                    .mapToLong(copied -> copied.getKey()
+                            .log()
+                            .read(copied.getValue(), copied.getKey().keys())
+                            .messages()
+                            .size())
+                    .max()
+                    .orElse(0);
+        } catch (StationException _) {
+            // The copies are complete, and a partition without a leader stores nothing more.
+            return 0;
+        }
     }
 
     /// Those of a deletion that failed; their messages may have been delivered since.
@@ -147,6 +163,11 @@ final class StationBacklogs {
     private boolean mayRead(ShareMember member, String stationName) {
         return saver.rightsOf(member.user(), member.clientId())
                 .mayReadAll(stationName, member.subscription().filter().pattern());
+    }
+
+    /// Expiry does not count, because the date may be wrong.
+    private static boolean hasEnded(SessionRecord.Presence presence) {
+        return presence.isExpired(presence.sinceMillis());
     }
 
     private static boolean isConnected(SessionRecord session) {
@@ -333,7 +354,7 @@ final class StationBacklogs {
                     return false;
                 }
                 if (page.messages().isEmpty()) {
-                    copiedThrough.merge(log.number(), page.through(), Math::min);
+                    copiedThrough.merge(new Selection(log, backlog.keys()), page.through(), Math::min);
                 }
                 through = page.messages().isEmpty() ? -1 : page.through();
             }
