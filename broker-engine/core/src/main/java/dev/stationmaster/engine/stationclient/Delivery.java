@@ -2,7 +2,6 @@ package dev.stationmaster.engine.stationclient;
 
 import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.message.Disposition;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,8 +74,8 @@ public final class Delivery {
     }
 
     void ackAs(Disposition disposition) {
-        String payload = member.recordsDispositions() ? "+ACK " + disposition.label() : "";
-        member.settle(this, Settlement.ACK, payload.getBytes(StandardCharsets.US_ASCII));
+        member.settle(
+                this, Settlement.ACK, member.recordsDispositions() ? Settlement.ackPayload(disposition) : new byte[0]);
     }
 
     /// Has it delivered again, or after its last delivery made a dead letter. A resent dead letter stays one.

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.jsapi.QueueRequest;
 import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.message.QueuePolicy.EvictionReason;
 import dev.stationmaster.engine.meta.PartitionNames;
@@ -35,6 +36,13 @@ public final class EvictedMessages {
     public record Result(Settlement settlement, String reason) {
         public static final Result FORWARDED = new Result(Settlement.ACK, "");
         public static final Result RETRY = new Result(Settlement.RETRY, "");
+
+        /// The ack names its disposition, because a new leader does not know that the message was evicted.
+        public byte[] payload(boolean recordsDispositions) {
+            return settlement == Settlement.ACK && recordsDispositions
+                    ? Settlement.ackPayload(Disposition.FORWARDED)
+                    : settlement.payload(reason);
+        }
     }
 
     private EvictedMessages(StationBackend backend, Executor executor, Handler handler) {
@@ -85,7 +93,8 @@ public final class EvictedMessages {
     }
 
     private void settle(StreamRef partition, String ackSubject, Result result) {
-        Message response = Message.of(ackSubject, result.settlement().payload(result.reason()));
+        Message response = Message.of(
+                ackSubject, result.payload(backend.groups().features().allows(Disposition.FEATURE_LEVEL)));
         backend.groups().request(partition.group(), new GroupRequest(response, ClientIdentity.ofNode(backend.node())));
     }
 }

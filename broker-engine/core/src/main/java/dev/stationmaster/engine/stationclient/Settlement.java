@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.message.Disposition;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
@@ -24,5 +25,9 @@ public enum Settlement {
             case RETRY -> "-NAK".getBytes(StandardCharsets.UTF_8);
             case GIVE_UP -> ("+TERM " + (reason.isBlank() ? "rejected" : reason)).getBytes(StandardCharsets.UTF_8);
         };
+    }
+
+    static byte[] ackPayload(Disposition disposition) {
+        return ("+ACK " + disposition.label()).getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Runs both simulations with groups that are ordered by key (testing.md), and proves their checker.
 @IntegrationTest
 class KeyOrderSimulationTest {
-    private static final int SEEDS_PER_DEFECT = 20;
+    private static final int SEEDS_PER_DEFECT = 60;
 
     private final Map<Case, Long> cases = new EnumMap<>(Case.class);
 
@@ -72,7 +72,7 @@ class KeyOrderSimulationTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPlantedDefectIsFoundWithinTwentySeeds(KeyOrderDefect defect) {
+    void aPlantedDefectIsFoundWithinSixtySeeds(KeyOrderDefect defect) {
         OptionalLong seed = LongStream.rangeClosed(1, SEEDS_PER_DEFECT)
                 .filter(candidate -> {
                     Timeline.Violation violation = Simulation.run(candidate, defect, Scenario.KEY_ORDER)

@@ -1,12 +1,11 @@
 package dev.stationmaster.engine.simulation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.message.ClientIdentity;
-import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.stationclient.EvictedMessages.Result;
+import dev.stationmaster.engine.stationclient.Settlement;
 
 /// The dead-letter exchange of the queues. While there are faults, it sometimes fails, has no route or does not
 /// respond.
@@ -16,15 +15,14 @@ record SimulatedExchange(Timeline timeline, KeyOrderWorkload workload) {
     void onEvicted(Message message) {
         AckSubject delivery = AckSubject.parse(message.reply());
         OrderedGroup group = workload.group(delivery.consumer());
-        String reply = switch (workload.hasFaults() ? timeline.random.nextInt(30) : -1) {
-            case 0 -> "-NAK";
-            case 1, 2 -> "+TERM no route";
+        Result result = switch (workload.hasFaults() ? timeline.random.nextInt(30) : -1) {
+            case 0 -> Result.RETRY;
+            case 1, 2 -> new Result(Settlement.GIVE_UP, "no route");
             case 3 -> null;
-            default -> "+ACK";
+            default -> Result.FORWARDED;
         };
-        if (reply != null) {
-            Message response = new Message(message.reply(), "", HeaderBlock.NONE, reply.getBytes(UTF_8));
-            workload.send(group.stream, new GroupRequest(response, IDENTITY));
+        if (result != null) {
+            workload.send(group.stream, new GroupRequest(Message.of(message.reply(), result.payload(true)), IDENTITY));
         }
     }
 }
