@@ -545,6 +545,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         if (isKnown(sequence)) {
             if (!state.isUnsettled(sequence) && isKept(sequence)) {
                 recorder.draft().settled(sequence);
+                recorder.setDisposition(sequence, disposition);
             }
             settled = state.settle(sequence);
         } else if (wasDeliveredByAnother(sequence, ackSubject)) {

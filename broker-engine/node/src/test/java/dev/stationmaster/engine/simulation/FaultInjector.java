@@ -38,7 +38,7 @@ final class FaultInjector {
             enabled.add(this::flipBits);
             enabled.add(this::flipBits);
         }
-        if (simulation.scenario == Scenario.KEY_ORDER && timeline.oneIn(3)) {
+        if (simulation.scenario != Scenario.PLAIN && timeline.oneIn(3)) {
             // Other faults would keep the next leader from getting ahead of the frozen one.
             enabled.clear();
             enabled.add(this::maybeFreezeLeader);

@@ -7,8 +7,10 @@ import dev.stationmaster.engine.simulation.KeyOrderChecker.Case;
 import dev.stationmaster.testing.IntegrationTest;
 import dev.stationmaster.testing.TestRun;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -21,13 +23,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Runs both simulations with groups that are ordered by key (testing.md), and proves their checker.
 @IntegrationTest
 class KeyOrderSimulationTest {
-    private static final int SEEDS_PER_DEFECT = 60;
+    private static final int SEEDS_PER_DEFECT = 20;
+
+    private static final EnumSet<Case> QUEUE_CASES =
+            EnumSet.of(Case.OVERTAKEN_BY_PRIORITY, Case.FORWARDED, Case.DROPPED_BY_A_QUEUE);
+    private static final Set<Case> KEY_CASES = EnumSet.complementOf(QUEUE_CASES);
 
     private final Map<Case, Long> cases = new EnumMap<>(Case.class);
 
     @TestFactory
     Stream<DynamicTest> keysStayInOrderUnderFaults() {
-        return runs(TestRun.repetitions(40, 2_000), seed -> {
+        return runs(TestRun.repetitions(40, 2_000), KEY_CASES, seed -> {
             Simulation run = Simulation.run(seed, Seams.UNCHANGED, Scenario.KEY_ORDER);
             check(seed, run.timeline, run.keyOrder);
         });
@@ -35,22 +41,30 @@ class KeyOrderSimulationTest {
 
     @TestFactory
     Stream<DynamicTest> keysStayInOrderWhileStreamsMove() {
-        return runs(TestRun.repetitions(4, 100), seed -> {
+        return runs(TestRun.repetitions(4, 100), KEY_CASES, seed -> {
             MoveSimulation run = MoveSimulation.run(seed, Scenario.KEY_ORDER);
             check(seed, run.timeline, run.keyOrder);
         });
     }
 
+    @TestFactory
+    Stream<DynamicTest> queuesRecordWhatTheyEvictUnderFaults() {
+        return runs(TestRun.repetitions(20, 1_000), QUEUE_CASES, seed -> {
+            Simulation run = Simulation.run(seed, Seams.UNCHANGED, Scenario.QUEUES);
+            check(seed, run.timeline, run.keyOrder);
+        });
+    }
+
     /// Takes further seeds while a case is missing.
-    private Stream<DynamicTest> runs(int seeds, LongConsumer simulation) {
+    private Stream<DynamicTest> runs(int seeds, Set<Case> expected, LongConsumer simulation) {
         Stream<DynamicTest> runs = LongStream.range(TestRun.seed(), TestRun.seed() + seeds)
                 .mapToObj(seed -> dynamicTest("seed " + seed, () -> simulation.accept(seed)));
         return Stream.concat(runs, Stream.of(dynamicTest("every case happened", () -> {
-            for (int extra = 0; extra < SEEDS_PER_DEFECT && cases.size() < Case.values().length; extra++) {
+            for (int extra = 0; extra < SEEDS_PER_DEFECT && !cases.keySet().containsAll(expected); extra++) {
                 simulation.accept(TestRun.seed() + seeds + extra);
             }
             System.out.printf("Simulated %d seeds from %d: %s%n", seeds, TestRun.seed(), cases);
-            assertThat(cases).containsOnlyKeys(Case.values());
+            assertThat(cases.keySet()).containsAll(expected);
         })));
     }
 
@@ -72,7 +86,7 @@ class KeyOrderSimulationTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPlantedDefectIsFoundWithinSixtySeeds(KeyOrderDefect defect) {
+    void aPlantedDefectIsFoundWithinTwentySeeds(KeyOrderDefect defect) {
         OptionalLong seed = LongStream.rangeClosed(1, SEEDS_PER_DEFECT)
                 .filter(candidate -> {
                     Timeline.Violation violation = Simulation.run(candidate, defect, Scenario.KEY_ORDER)

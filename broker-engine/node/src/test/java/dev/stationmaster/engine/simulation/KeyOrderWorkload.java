@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /// The [OrderedGroup]s of a simulation and their workers. Each stream has a group that pulls, and
-/// [SimulatedStream#ACKED] also two queues.
+/// [SimulatedStream#ACKED] also a queue.
 final class KeyOrderWorkload {
     private static final int WORKERS = 3;
 
@@ -47,12 +47,16 @@ final class KeyOrderWorkload {
         this.cluster = cluster;
         this.exchange = new SimulatedExchange(timeline, this);
         for (SimulatedStream stream : streams) {
-            add(new OrderedGroup(timeline, "by-key-" + stream.id(), stream, false, true));
+            add(new OrderedGroup(timeline, "by-key-" + stream.id(), stream, List.of(), true));
             if (stream == SimulatedStream.ACKED) {
-                add(new OrderedGroup(timeline, "queue", stream, true, true));
-                add(new OrderedGroup(timeline, "unordered-queue", stream, true, false));
+                add(new OrderedGroup(timeline, "queue", stream, OrderedGroup.QUEUE_POLICIES, true));
             }
         }
+    }
+
+    void addEvictingQueues() {
+        add(new OrderedGroup(timeline, "queue", SimulatedStream.ACKED, OrderedGroup.EVICTING_POLICIES, true));
+        add(new OrderedGroup(timeline, "unordered", SimulatedStream.ACKED, OrderedGroup.EVICTING_POLICIES, false));
     }
 
     private void add(OrderedGroup group) {

@@ -13,19 +13,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A consumer group with settings that the seed chooses, and its rows of dead letters. All but one queue are ordered by
-/// subject.
+/// A consumer group with settings that the seed chooses, and its rows of dead letters. Only a queue can be without
+/// an order by subject.
 final class OrderedGroup {
     /// Also the shortest delay that a worker asks for.
     static final Duration FIRST_BACKOFF = Duration.ofMillis(60);
 
     private static final long NONE = QueuePolicy.NO_LIMIT;
-    private static final List<QueuePolicy> QUEUE_POLICIES = List.of(
+    static final List<QueuePolicy> QUEUE_POLICIES = List.of(
             QueuePolicy.DEFAULT,
             new QueuePolicy(NONE, NONE, NONE, Overflow.DROP_HEAD, 2, false, false, false),
             new QueuePolicy(NONE, NONE, NONE, Overflow.DROP_HEAD, 0, true, true, false),
             new QueuePolicy(NONE, 10, NONE, Overflow.DROP_HEAD, 0, false, false, false),
-            new QueuePolicy(1500, NONE, NONE, Overflow.DROP_HEAD, 0, false, false, false),
+            new QueuePolicy(1500, NONE, NONE, Overflow.DROP_HEAD, 0, false, false, false));
+    static final List<QueuePolicy> EVICTING_POLICIES = List.of(
+            new QueuePolicy(700, 10, NONE, Overflow.DROP_HEAD, 2, false, false, false),
             new QueuePolicy(NONE, 10, NONE, Overflow.DROP_HEAD, 2, false, false, true),
             new QueuePolicy(700, NONE, NONE, Overflow.DROP_HEAD, 0, false, false, true),
             new QueuePolicy(700, NONE, 4096, Overflow.DROP_HEAD, 0, true, false, true));
@@ -42,7 +44,13 @@ final class OrderedGroup {
     private final int ackPendingMax;
     private final Set<Long> deadLetterRows = new HashSet<>();
 
-    OrderedGroup(Timeline timeline, String name, SimulatedStream stream, boolean isQueue, boolean isOrdered) {
+    /// @param queuePolicies to choose from; empty for a group that pulls
+    OrderedGroup(
+            Timeline timeline,
+            String name,
+            SimulatedStream stream,
+            List<QueuePolicy> queuePolicies,
+            boolean isOrdered) {
         this.timeline = timeline;
         this.name = name;
         this.isOrdered = isOrdered;
@@ -51,7 +59,7 @@ final class OrderedGroup {
                 isOrdered ? Optional.of(OrderKey.parse("subject")) : Optional.empty(),
                 isOrdered && timeline.oneIn(2),
                 timeline.oneIn(2) ? List.of() : List.of(FIRST_BACKOFF, Duration.ofMillis(300)));
-        this.queue = isQueue ? Optional.of(timeline.oneOf(QUEUE_POLICIES)) : Optional.empty();
+        this.queue = queuePolicies.isEmpty() ? Optional.empty() : Optional.of(timeline.oneOf(queuePolicies));
         this.deliveriesMax = timeline.oneOf(List.of(-1, 1, 2, 2, 3));
         this.ackPendingMax = timeline.oneOf(List.of(-1, 3, 32));
         this.checker = new KeyOrderChecker(timeline, this);

@@ -6,7 +6,9 @@ enum Scenario {
     PLAIN(3),
 
     /// A [KeyOrderWorkload].
-    KEY_ORDER(6);
+    KEY_ORDER(6),
+    /// A [KeyOrderWorkload] of queues, most of which have limits and a dead-letter exchange.
+    QUEUES(6);
 
     /// How many subjects of each stream are published to.
     final int subjects;

@@ -56,7 +56,10 @@ final class Simulation implements KeyOrderWorkload.Cluster {
                 ? List.of(SimulatedStream.ORDERS, SimulatedStream.JOBS, SimulatedStream.STATE, SimulatedStream.EVENTS)
                 : List.of(SimulatedStream.ACKED, SimulatedStream.ORDERS, SimulatedStream.STATE, SimulatedStream.EVENTS);
         this.consumers = isPlain ? plainConsumers() : List.of();
-        this.keyOrder = new KeyOrderWorkload(timeline, this, isPlain ? List.of() : streams);
+        this.keyOrder = new KeyOrderWorkload(timeline, this, scenario == Scenario.KEY_ORDER ? streams : List.of());
+        if (scenario == Scenario.QUEUES) {
+            keyOrder.addEvictingQueues();
+        }
         this.checker = new InvariantChecker(timeline, consumers, keyOrder);
         this.timedChecker = new TimedChecker(
                 timeline,
