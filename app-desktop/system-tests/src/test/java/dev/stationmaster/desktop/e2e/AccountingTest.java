@@ -27,7 +27,13 @@ class AccountingTest {
 
     @Test
     void everyMessageIsAccountedForOnOneNode() {
-        assertSeedsPass(1, TestRun.seed(), TestRun.repetitions(5, 160));
+        assertSeedsPass(1, 1, 5);
+    }
+
+    @Test
+    @LongRunOnly
+    void everyMessageIsAccountedForInTheRunsSeeds() {
+        assertSeedsPass(1, TestRun.seed(), 160);
     }
 
     @Test
