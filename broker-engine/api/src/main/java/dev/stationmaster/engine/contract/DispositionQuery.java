@@ -1,9 +1,7 @@
 package dev.stationmaster.engine.contract;
 
-import dev.stationmaster.engine.message.Disposition;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Asks the leader of a stream what became of messages in some of its consumers. Sent on [#SUBJECTS] with the stream's
@@ -21,10 +19,24 @@ public record DispositionQuery(List<String> consumers, List<Long> sequences) {
 
     public static final String IN_FLIGHT = "inflight";
 
-    public static final List<String> LABELS = Stream.concat(
-                    Stream.of(WAITING, IN_FLIGHT),
-                    Stream.of(Disposition.values()).map(Disposition::label))
-            .toList();
+    /// Those two, and the label of each disposition.
+    public static final List<String> LABELS = List.of(
+            WAITING,
+            IN_FLIGHT,
+            "acknowledged",
+            "dead-lettered",
+            "resent",
+            "dropped",
+            "dead-letter-expired",
+            "forwarded",
+            "discarded",
+            "saved",
+            "skipped",
+            "removed",
+            "expired",
+            "before-start",
+            "republished",
+            "not-recorded");
 
     public DispositionQuery {
         consumers = List.copyOf(consumers);

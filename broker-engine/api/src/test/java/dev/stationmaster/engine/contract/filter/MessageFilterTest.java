@@ -3,6 +3,7 @@ package dev.stationmaster.engine.contract.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.testing.TestRun;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MessageFilterTest {
@@ -173,6 +175,14 @@ class MessageFilterTest {
         assertThat(wrong).hasMessageContaining(message);
         assertThat(wrong.from()).isEqualTo(from);
         assertThat(wrong.to()).isGreaterThanOrEqualTo(from);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyDispositionCanBeSearchedFor(Disposition disposition) {
+        assertThat(MessageFilter.parse("disposition(a) = " + disposition.label(), ZONE)
+                        .groups())
+                .containsExactly("a");
     }
 
     @Test
