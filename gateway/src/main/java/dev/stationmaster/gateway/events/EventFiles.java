@@ -6,7 +6,7 @@ import dev.stationmaster.gateway.format.FormatVersion;
 import dev.stationmaster.gateway.format.NewerFormatException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -23,7 +22,7 @@ import tools.jackson.core.JacksonException;
 /// of a file also states the format version.
 ///
 /// Written but not flushed: a gateway that is killed loses nothing. Confined to [Events], under its lock.
-final class EventFiles implements AutoCloseable {
+final class EventFiles {
     private static final Logger log = LoggerFactory.getLogger(EventFiles.class);
     private static final FormatVersion FORMAT = new FormatVersion(1);
     private static final int FILES_MAX = 2;
@@ -31,7 +30,6 @@ final class EventFiles implements AutoCloseable {
 
     private final Path directory;
     private final long fileBytesMax;
-    private @Nullable FileChannel channel;
     private boolean failing;
 
     EventFiles(Path directory, long fileBytesMax) {
@@ -92,16 +90,15 @@ final class EventFiles implements AutoCloseable {
 
     /// Keeps the events; without room on the disk they are told all the same, and only not remembered.
     void write(List<EventView> events) {
-        try {
-            FileChannel open = open(events.getFirst().number());
-            long start = open.size();
+        // Not a FileChannel: the interrupt that stops a writing thread would close it and lose the events.
+        try (RandomAccessFile file =
+                new RandomAccessFile(fileFor(events.getFirst().number()).toFile(), "rw")) {
+            long start = file.length();
             try {
-                ByteBuffer left = ByteBuffer.wrap(lines(events, start == 0));
-                while (left.hasRemaining()) {
-                    open.write(left);
-                }
+                file.seek(start);
+                file.write(lines(events, start == 0));
             } catch (IOException e) {
-                open.truncate(start);
+                file.setLength(start);
                 throw e;
             }
             failing = false;
@@ -122,34 +119,16 @@ final class EventFiles implements AutoCloseable {
         return lines.toByteArray();
     }
 
-    private FileChannel open(long number) throws IOException {
-        FileChannel open = channel;
-        if (open != null && open.size() < fileBytesMax) {
-            return open;
-        }
-        if (open != null) {
-            open.close();
-        }
+    /// The file for the event with this number: the newest one, or a new one if that is full.
+    private Path fileFor(long number) throws IOException {
         List<Path> files = files();
-        boolean goOn = !files.isEmpty() && Files.size(files.getLast()) < fileBytesMax;
-        Path file = goOn ? files.getLast() : directory.resolve(String.format("%019d%s", number, ENDING));
-        open = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        channel = open;
-        files = files();
-        for (Path old : files.subList(0, Math.max(0, files.size() - FILES_MAX))) {
+        if (!files.isEmpty() && Files.size(files.getLast()) < fileBytesMax) {
+            return files.getLast();
+        }
+        Path file = Files.createFile(directory.resolve(String.format("%019d%s", number, ENDING)));
+        for (Path old : files.subList(0, Math.max(0, files.size() + 1 - FILES_MAX))) {
             Files.deleteIfExists(old);
         }
-        return open;
-    }
-
-    @Override
-    public void close() {
-        try {
-            if (channel != null) {
-                channel.close();
-            }
-        } catch (IOException e) {
-            log.debug("Failed to close {}: {}", directory, e.toString());
-        }
+        return file;
     }
 }

@@ -75,8 +75,7 @@ public final class Events implements AutoCloseable {
         return ring.newest();
     }
 
+    /// Releases nothing: no file stays open between writes, so a thread that is still stopping can add events.
     @Override
-    public synchronized void close() {
-        files.close();
-    }
+    public void close() {}
 }

@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.history;
 import dev.stationmaster.gateway.format.NewerFormatException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -81,6 +82,8 @@ public final class History implements AutoCloseable {
         try {
             level.write(second, figures);
             failing = false;
+        } catch (ClosedChannelException e) {
+            log.debug("The gateway stopped while it was writing the metrics history: {}", e.toString());
         } catch (IOException e) {
             if (!failing) {
                 log.warn("Failed to write the metrics history: {}", e.toString());

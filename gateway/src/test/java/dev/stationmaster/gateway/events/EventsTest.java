@@ -126,6 +126,24 @@ class EventsTest {
     }
 
     @Test
+    void eventsOfAThreadThatIsBeingStoppedAreStored() {
+        Events events = start();
+        tell(events, 1);
+        Thread.currentThread().interrupt();
+        try {
+            tell(events, 1);
+        } finally {
+            Thread.interrupted();
+        }
+        events.close();
+        tell(events, 1);
+
+        assertThat(start().newest(HELD, _ -> true))
+                .extracting(EventView::text)
+                .containsExactly("event 0", "event 1", "event 2");
+    }
+
+    @Test
     void aTornLineAtTheEndIsForgottenAndTheRestStays() throws IOException {
         tell(start(), 3);
         Path file = files().getLast();
