@@ -901,6 +901,9 @@ public class PreviewLink implements ConsoleLink {
     /// Whether a resend to a station reports unknown partition keys.
     public volatile boolean areKeysUnknown;
 
+    /// Whether a resend finds no connected member.
+    public volatile boolean hasNoMembers;
+
     @Override
     public DeadLettersView deadLetters(LetterSelection which, String after, int limit) {
         answer("deadletters " + which);
@@ -980,7 +983,9 @@ public class PreviewLink implements ConsoleLink {
         }
         answer("resend " + ids + " to " + request.toStation() + " edited " + request.edits()
                 + (request.keyFrom() == null ? "" : " by " + request.keyFrom()));
-        return new DeadLettersView.Resent(ids.size(), List.of(), null);
+        return hasNoMembers
+                ? new DeadLettersView.Resent(0, ids, null)
+                : new DeadLettersView.Resent(ids.size(), List.of(), null);
     }
 
     @Override

@@ -124,6 +124,22 @@ class DeadLettersWindowTest extends WindowTest {
                 .containsExactly("resend [14, 15] to null edited []", "resend [13, 14, 15] to null edited []");
     }
 
+    @Test
+    void aResendThatReachesNoMemberIsShownAsAWarning(FxRobot robot) {
+        link.hasNoMembers = true;
+        look(robot);
+        select(robot, 13, 14);
+
+        robot.interact(() -> robot.lookup("#act-letters-resend").queryButton().fire());
+        await().atMost(PATIENCE)
+                .until(() -> robot.lookup("#dialog-act").tryQuery().isPresent());
+        robot.interact(() -> robot.lookup("#dialog-act").queryButton().fire());
+
+        await().atMost(PATIENCE)
+                .until(() -> robot.lookup(".notice .tone-warn").tryQuery().isPresent());
+        assertThat(robot.lookup(".notice .tone-ok").tryQuery()).isEmpty();
+    }
+
     /// The texts of a row by heading, including those of hidden columns.
     private static Map<String, String> cells(TableView<Row> table, int row) {
         Map<String, String> cells = new HashMap<>();

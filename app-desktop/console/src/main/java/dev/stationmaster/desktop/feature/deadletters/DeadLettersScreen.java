@@ -290,13 +290,19 @@ public final class DeadLettersScreen implements Screen {
     }
 
     private void sentToStation(DeadLettersView.Resent sent) {
-        int stay = sent.noMember().size();
-        desk.notices().done(stay == 0 ? t("dead.resent", sent.sent()) : t("dead.moved.some", sent.sent(), stay));
+        report(sent, t("dead.moved.some", sent.sent(), sent.noMember().size()));
     }
 
     private void sent(DeadLettersView.Resent sent) {
-        int stay = sent.noMember().size();
-        desk.notices().done(stay == 0 ? t("dead.resent", sent.sent()) : t("dead.resent.some", sent.sent(), stay));
+        report(sent, t("dead.resent.some", sent.sent(), sent.noMember().size()));
+    }
+
+    private void report(DeadLettersView.Resent sent, String ifIncomplete) {
+        if (sent.noMember().isEmpty()) {
+            desk.notices().done(t("dead.resent", sent.sent()));
+        } else {
+            desk.notices().warn(ifIncomplete);
+        }
     }
 
     private void drop(Chosen letters) {
