@@ -57,6 +57,7 @@ public final class MessageRoutes {
     }
 
     private ExportView export(ApiRequest<Void> request) throws InterruptedException {
+        messages.requireRecordingGroups(request.pathValue("name"), MessageEndpoints.EXPORT_WHERE.of(request));
         return export.page(
                 request.pathValue("name"),
                 MessageEndpoints.EXPORT_PARTITION.countOf(request),

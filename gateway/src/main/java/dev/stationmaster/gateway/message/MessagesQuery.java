@@ -91,10 +91,7 @@ public final class MessagesQuery {
         // The picture lacks the terms of its schemas.
         StationsReply.Station station = stations.get(name);
         String filter = checked(where, station.name());
-        if (!filter.isEmpty()) {
-            figures.ifPresent(known -> requireDispositions(
-                    known, MessageFilter.parse(filter, ZoneOffset.UTC).groups()));
-        }
+        requireRecordingGroups(station.name(), filter);
         int atMost = Math.clamp(limit, 1, LIMIT_MAX);
         BrowsePosition position = BrowsePosition.parse(from);
         boolean isFollowing = wait.isPositive() && !position.isDown();
@@ -145,18 +142,35 @@ public final class MessagesQuery {
                 page.ends());
     }
 
-    private static void requireDispositions(StationFigures station, List<String> groups) {
+    /// Without this check, a misspelled group in `disposition(…)` would match no message.
+    ///
+    /// @throws Refusal `INVALID` if the filter is invalid, or names a group that records no dispositions
+    public void requireRecordingGroups(String station, String where) {
+        String filter = checked(where, station);
+        List<String> groups = filter.isEmpty()
+                ? List.of()
+                : MessageFilter.parse(filter, ZoneOffset.UTC).groups();
         for (String group : groups) {
-            if (!RecordedDispositions.isRecording(station, group)) {
-                throw Refusal.invalid("Invalid filter: station "
-                        + station.facts().name() + " has no consumer group " + group + " that records dispositions");
+            Predicate<StationFigures> isRecording = known -> RecordedDispositions.isRecording(known, group);
+            if (figuresThatShow(station, isRecording)
+                    .filter(isRecording.negate())
+                    .isPresent()) {
+                throw Refusal.invalid("Invalid filter: station " + station + " has no consumer group " + group
+                        + " that records dispositions");
             }
         }
     }
 
-    /// Empty also for a station that has not been polled yet.
+    /// Polls again if the last figures do not show what may just have been created.
+    private Optional<StationFigures> figuresThatShow(String station, Predicate<StationFigures> shows) {
+        return watch.lookFor(
+                        station,
+                        picture -> picture.station(station).filter(shows).isPresent())
+                .station(station);
+    }
+
     List<GroupFigures> groupsOf(String station) {
-        return watch.look().station(station).map(StationFigures::groups).orElse(List.of());
+        return figuresThatShow(station, _ -> true).map(StationFigures::groups).orElse(List.of());
     }
 
     private static Set<Integer> unresponsive(Optional<StationFigures> figures) {

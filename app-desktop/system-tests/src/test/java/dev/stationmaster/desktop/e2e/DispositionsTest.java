@@ -8,6 +8,7 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.stationmaster.desktop.link.Credentials;
+import dev.stationmaster.desktop.link.ExportSpan;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.MessageQuery;
@@ -102,6 +103,9 @@ class DispositionsTest {
                 .containsExactly(1L, 2L);
         assertThatThrownBy(() -> link.messages(
                         "disposed-fixed", new MessageQuery(0, "oldest", "disposition(biling) = skipped", 9)))
+                .hasMessageContaining("has no consumer group biling");
+        assertThatThrownBy(() -> link.export(
+                        new ExportSpan("disposed-fixed", 0, "oldest", "newest", "disposition(biling) = skipped")))
                 .hasMessageContaining("has no consumer group biling");
         run("dls resend " + id + " --to-station disposed-fixed");
         awaitDispositions("disposed-fixed", "billing", "acknowledged", "republished");
