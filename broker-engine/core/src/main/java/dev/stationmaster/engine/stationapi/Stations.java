@@ -147,7 +147,6 @@ final class Stations {
             return result.resultNow().isNone();
         });
         if (!loss.isEmpty()) {
-            changes.recordLoss(from, "station-remove", name, loss);
             changes.recordLoss(from, UnreadReports.REMOVED, name, loss);
         }
         return result.resultNow();

@@ -428,7 +428,9 @@ class MqttStationDeletionTest extends MqttClusterSupport {
         assertThat(clean.awaitClose()).isEqualTo(ReasonCode.ADMINISTRATIVE_ACTION.value());
         eventually()
                 .untilAsserted(() -> assertThat(cluster.stores().audit().list(Long.MAX_VALUE, 100))
-                        .anyMatch(entry ->
-                                entry.message().contains("had not received: flood (the limit of 1000 copies")));
+                        .filteredOn(
+                                entry -> entry.message().contains("had not received: flood (the limit of 1000 copies"))
+                        .extracting(entry -> entry.action() + " by " + entry.user())
+                        .containsExactly("unread-removed by root"));
     }
 }
