@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.i18n;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.engine.contract.DispositionQuery;
 import dev.stationmaster.gateway.contract.DispositionCounts;
 import dev.stationmaster.gateway.contract.GroupLedger;
 import java.util.List;
@@ -9,25 +10,6 @@ import java.util.stream.Stream;
 
 /// Describes what became of messages in a consumer group, for the console and the command line.
 public final class DispositionText {
-    private static final List<String> KNOWN = List.of(
-            "waiting",
-            "inflight",
-            "dead",
-            "acknowledged",
-            "dead-lettered",
-            "resent",
-            "republished",
-            "dropped",
-            "dead-letter-expired",
-            "forwarded",
-            "discarded",
-            "saved",
-            "skipped",
-            "removed",
-            "expired",
-            "before-start",
-            "not-recorded");
-
     /// A row of a ledger.
     public record Term(String label, long messages, String disposition) {}
 
@@ -35,7 +17,8 @@ public final class DispositionText {
 
     /// One of a later release is shown as it is.
     public static String of(String disposition) {
-        return KNOWN.contains(disposition) ? t("messages.state." + disposition) : disposition;
+        boolean isKnown = disposition.equals("dead") || DispositionQuery.LABELS.contains(disposition);
+        return isKnown ? t("messages.state." + disposition) : disposition;
     }
 
     /// The terms that most groups do not have, unless they are zero.

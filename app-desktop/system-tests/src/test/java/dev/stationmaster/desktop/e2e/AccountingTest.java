@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,13 +62,17 @@ class AccountingTest {
 
     private static void assertSeedsPass(int nodes, long firstSeed, int seeds) {
         Path data = Product.newData("accounting");
+        SoftAssertions softly = new SoftAssertions();
         try (RunningCluster cluster = start(nodes, data, Map.of())) {
             for (int done = 0; done < seeds; done += WAVE_SEEDS) {
                 Product.Result result = runWave(cluster, firstSeed + done, Math.min(WAVE_SEEDS, seeds - done), "");
                 System.out.println(result.out().strip());
-                assertThat(result.exit()).as("%s%s", result.out(), result.err()).isZero();
+                softly.assertThat(result.exit())
+                        .as("%s%s", result.out(), result.err())
+                        .isZero();
             }
         }
+        softly.assertAll();
         Product.delete(data);
     }
 

@@ -3,8 +3,10 @@ package dev.stationmaster.engine.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.consumer.ConsumerProgress;
+import dev.stationmaster.engine.consumer.DispositionRanges;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.jsapi.StreamConfigJson;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.PartitionCommand;
@@ -885,6 +887,26 @@ class PullDeliveryTest {
                         PartitionCommand.Progress.class,
                         record -> assertThat(record.progress().settled())
                                 .containsExactly(new ConsumerProgress.Range(1, 1)));
+    }
+
+    @Test
+    void aLateTermOfAMessageThatTheStreamStillHasIsNotRecordedAsAcknowledged() {
+        world.group.features().raiseTo(Disposition.FEATURE_LEVEL);
+        String queue = "{\"name\":\"W\",\"subjects\":[\"w\"],\"retention\":\"workqueue\"}";
+        world.group.create(StreamConfigJson.read(RequestBody.parse(queue.getBytes(StandardCharsets.UTF_8))));
+        world.consumer("W", "d", "\"ack_wait\":1000000000,\"max_deliver\":1");
+        world.store("W", "w", 1);
+        world.pull("W", "d", "I", "1");
+        Message got = only("I");
+        world.group.advance(1500);
+
+        world.send(got.reply(), "C", "+TERM");
+
+        assertThat(world.group.applied.getLast())
+                .isInstanceOfSatisfying(
+                        PartitionCommand.Progress.class,
+                        record -> assertThat(record.progress().dispositions())
+                                .containsExactly(new DispositionRanges.Entry(1, 1, Disposition.DISCARDED)));
     }
 
     @Test
