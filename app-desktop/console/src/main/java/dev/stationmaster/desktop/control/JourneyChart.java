@@ -100,7 +100,12 @@ public final class JourneyChart extends CanvasControl {
         double first = NAMES + 44;
         double fork = first + FORK;
         double begin = fork + 96;
-        double room = width - begin - RIGHT;
+        double widestEnd = lines.stream()
+                .filter(line -> !line.stops().isEmpty())
+                .mapToDouble(line -> Ellipsis.width(line.stops().getLast().above(), Fonts.strong(12)))
+                .max()
+                .orElse(0);
+        double room = width - begin - Math.clamp(widestEnd - STEP_MIN / 2 + 12, RIGHT, STEP_MAX);
         int fitting = Math.max(3, 1 + (int) (room / STEP_MIN));
         int columns = Math.min(
                 fitting,
@@ -113,7 +118,7 @@ public final class JourneyChart extends CanvasControl {
             List<Stop> stops = folded(line.stops(), fitting);
             drawName(graphics, palette, line, y);
             drawTrack(graphics, palette.get(line.colour()), stops, fork, begin, step, y);
-            drawStops(graphics, palette, stops, begin, step, y);
+            drawStops(graphics, palette, stops, begin, step, y, width);
         }
         Color accent = palette.get("accent");
         track(graphics, accent, NAMES + 6, fork, TOP - 14, false);
@@ -168,7 +173,13 @@ public final class JourneyChart extends CanvasControl {
     }
 
     private static void drawStops(
-            GraphicsContext graphics, Palette palette, List<Stop> stops, double begin, double step, double y) {
+            GraphicsContext graphics,
+            Palette palette,
+            List<Stop> stops,
+            double begin,
+            double step,
+            double y,
+            double width) {
         for (int i = 0; i < stops.size(); i++) {
             Stop stop = stops.get(i);
             double x = begin + step * i;
@@ -176,7 +187,14 @@ public final class JourneyChart extends CanvasControl {
             String tone = stop.tone().equals("warn") || stop.tone().equals("bad") ? stop.tone() : "text";
             double room = Math.min(step - 8, i == 0 ? FIRST_ROOM : 2 * RIGHT - 8);
             setPen(graphics, Fonts.strong(12), palette.get(tone), TextAlignment.CENTER);
-            CanvasText.draw(graphics, stop.above(), x, y - 20, room);
+            double center = x;
+            if (i == stops.size() - 1) {
+                // The last label tells the outcome, and extends into the free space on its right.
+                double left = x - (i == 0 ? room : step - 8) / 2;
+                room = width - left - 4;
+                center = Math.max(x, left + Math.min(room, Ellipsis.width(stop.above(), Fonts.strong(12))) / 2);
+            }
+            CanvasText.draw(graphics, stop.above(), center, y - 20, room);
             text(graphics, Fonts.text(12), palette.get("muted"), stop.below(), x, y + 20, TextAlignment.CENTER);
         }
     }

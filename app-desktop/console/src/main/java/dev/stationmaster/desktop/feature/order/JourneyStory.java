@@ -34,6 +34,12 @@ final class JourneyStory {
     record Summary(String group, String tone, String badge, String text) {}
 
     private static final int REASON_CHARS_MAX = 200;
+    private static final int OUTCOMES_MAX = 3;
+
+    /// The dispositions that a message can reach without a delivery.
+    private static final List<String> WITHOUT_DELIVERY =
+            List.of("skipped", "removed", "expired", "before-start", "saved", "forwarded");
+
     private static final List<String> REMOVAL_CAUSES = List.of("age", "size", "ttl", "purge", "delete", "consumed");
 
     private final JourneyView view;
@@ -139,7 +145,7 @@ final class JourneyStory {
         return Optional.of(new Summary(
                 line.group(),
                 List.of("bad", "warn").contains(tone) ? tone : "plain",
-                t("journey.badge.outcome"),
+                DispositionText.of(disposition),
                 t("journey.summary.outcome", GroupLabel.of(line.group()), DispositionText.of(disposition))));
     }
 
@@ -208,7 +214,9 @@ final class JourneyStory {
                 .findFirst()
                 .or(() -> Stream.concat(view.groups().stream(), neverDelivered())
                         .flatMap(line -> outcome(line).stream())
-                        .findFirst())
+                        .limit(OUTCOMES_MAX)
+                        .reduce((first, next) -> new Summary(
+                                first.group(), first.tone(), first.badge(), first.text() + " " + next.text())))
                 .or(() -> view.groups().stream()
                         .flatMap(line -> redelivery(line).stream())
                         .findFirst())
@@ -262,10 +270,14 @@ final class JourneyStory {
         String record;
         if (view.deleted() && view.groups().isEmpty()) {
             record = t("journey.record.none");
-        } else if (view.groups().stream().allMatch(JourneyStory::isComplete)) {
-            record = view.groups().stream().allMatch(line -> line.steps().isEmpty())
-                    ? t("journey.record.undelivered")
-                    : t("journey.record.whole");
+        } else if (view.groups().stream().allMatch(this::isComplete)) {
+            if (view.groups().stream().anyMatch(line -> !line.steps().isEmpty())) {
+                record = t("journey.record.whole");
+            } else {
+                boolean isWaiting =
+                        view.groups().stream().allMatch(line -> line.state().equals("waiting"));
+                record = t(isWaiting ? "journey.record.undelivered" : "journey.record.none");
+            }
         } else if (since == null) {
             record = t("journey.record.off");
         } else {
@@ -278,13 +290,16 @@ final class JourneyStory {
         return view.deleted() && !isRemovalSummarized ? removal().orElse(t("journey.deleted")) + " " + record : record;
     }
 
-    private static boolean isComplete(JourneyView.Line line) {
+    private boolean isComplete(JourneyView.Line line) {
+        Long since = view.recordedSinceMillis();
+        boolean isAlwaysRecorded = since != null && since <= view.message().storedMillis();
         long recorded = line.steps().stream()
                 .filter(step -> step.what() == What.DELIVERED)
                 .count();
         return last(line, What.DELIVERED)
                 .map(step -> recorded >= step.deliveries())
-                .orElse(line.state().equals("waiting"));
+                .orElse(line.state().equals("waiting")
+                        || (isAlwaysRecorded && WITHOUT_DELIVERY.contains(disposition(line))));
     }
 
     private static String member(Step step) {

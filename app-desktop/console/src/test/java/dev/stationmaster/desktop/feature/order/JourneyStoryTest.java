@@ -51,6 +51,28 @@ class JourneyStoryTest {
         assertThat(story.coverage()).isEqualTo("No delivery of it is on record.");
     }
 
+    @ParameterizedTest
+    @CsvSource({"500, All deliveries", "1500, Deliveries before"})
+    void eachOutcomeIsNamedAndASkippedMessageLacksNoDelivery(long recordedSince, String coverage) {
+        List<MessagesView.Delivery> deliveries = List.of(
+                new MessagesView.Delivery("billing", "settled", "resent"),
+                new MessagesView.Delivery("shipping", "settled", "skipped"));
+        List<Step> steps =
+                List.of(new Step(What.DELIVERED, 2_000, "b-1", 1, 1), new Step(What.GIVEN_UP, 2_005, "b-1", 1, 1));
+        JourneyStory story = new JourneyStory(new JourneyView(
+                new MessagesView.Message(1, 7, 1_000, "shop", 9, List.of(), "", false, deliveries),
+                1,
+                recordedSince,
+                List.of(
+                        new JourneyView.Line("billing", 0, "settled", steps),
+                        new JourneyView.Line("shipping", 0, "settled", List.of()))));
+
+        JourneyStory.Summary summary = story.summary().orElseThrow();
+        assertThat(summary.badge()).isEqualTo("resent and acknowledged");
+        assertThat(summary.text()).isEqualTo("billing: resent and acknowledged. shipping: skipped by a reset.");
+        assertThat(story.coverage()).startsWith(coverage);
+    }
+
     @Test
     void aDeadLetterNamesMemberAndReasonAndMissingDeliveriesAreReported() {
         JourneyStory story = story(
