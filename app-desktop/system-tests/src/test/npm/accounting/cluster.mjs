@@ -74,7 +74,21 @@ export class Cluster {
         assert.equal(monitor.status, 200, await monitor.text());
         await isReadable();
       }, RESTART_TIMEOUT_MS);
+      await this.awaitBalancedLeaders();
     });
+  }
+
+  /**
+   * Waits until the balancer has no leadership left to transfer. A transfer can lose a settlement that the client
+   * has not confirmed, and the clients' logs would not show that.
+   */
+  async awaitBalancedLeaders() {
+    await eventually(async () => {
+      const { partitions } = await this.call("GET", "cluster");
+      const replicated = partitions.filter((partition) => partition.members.length > 1);
+      const leaders = [...new Map(replicated.map(({ group, leader }) => [group, leader])).values()];
+      assert(!leaders.includes(0) && new Set(leaders).size === leaders.length, `the leaders stay on nodes ${leaders}`);
+    }, RESTART_TIMEOUT_MS);
   }
 
   /** Runs a fault. What the processes log meanwhile is ignored, unless it shows a programming error. */

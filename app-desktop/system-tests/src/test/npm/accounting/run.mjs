@@ -98,6 +98,7 @@ class Wave {
   async run() {
     const faults = [this.restart, this.fillDisk].map((fault) => ({ fault, after: 3 + this.random.below(RANDOM_STEPS - 3) }));
     await this.step((scenario) => scenario.setUp().then(() => publish(scenario)), "set up");
+    await cluster.during(() => cluster.awaitBalancedLeaders());
     for (let step = 0; step < RANDOM_STEPS && this.scenarios.length > 0; step++) {
       await this.step(randomStep);
       for (const { fault } of faults.filter(({ after }) => after === step)) await fault.call(this);
