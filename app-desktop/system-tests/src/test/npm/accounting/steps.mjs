@@ -33,13 +33,13 @@ async function expire(scenario) {
   return scenario.publish("amqp", times(3, () => scenario.newMessage({ expiration: "1" })));
 }
 
-async function reset(scenario) {
+async function reset(scenario, targets = ["back", "back", "back", "newest", "sequence", "start"]) {
   const { cluster, random, station } = scenario;
   if (station.stored.length === 0) return false;
   const group = random.of(station.groups);
   // An MQTT session does not deliver what is older than its subscription, also after a reset.
   if (group.having("before-start").some((message) => message.isStored)) return false;
-  const to = random.of(["back", "back", "back", "newest", "sequence", "start"]);
+  const to = random.of(targets);
   const at = { back: 1 + random.below(3), sequence: random.of(station.stored).sequence }[to];
   const done = await cluster.call("POST", "groups/reset", { groups: [{ station: station.name, group: group.name }], to, at });
   const [{ before, next }] = done.partitions;
@@ -56,6 +56,17 @@ async function reset(scenario) {
   await cluster.call("POST", `undo/${done.undo}`, {});
   skipped.filter((message) => message.isStored).forEach((message) => group.set(message, WAITING));
   again.forEach((message) => station.settle(group, message, "skipped", "reset"));
+  return undefined;
+}
+
+/** An urgent message overtakes the backlog of a priority queue, and the group goes back from there. */
+async function overtake(scenario) {
+  const { queue, station: { groups: [group] } } = scenario;
+  if (!queue?.maxPriority || queue.overflow) return false;
+  await scenario.publish("amqp", [...times(4, () => scenario.newMessage({})), scenario.newMessage({ priority: 5 })]);
+  await scenario.work(group, group.backlog.filter((message) => message.priority).length, () => "ack");
+  await scenario.check();
+  await reset(scenario, ["back"]);
   return undefined;
 }
 
@@ -166,7 +177,7 @@ async function replaceUser(scenario) {
 
 /** A step appears as often as it is to be chosen. */
 export const STEPS = [
-  publish, publish, publish, work, work, work, work, work, work, expire, reset, reset, reset,
+  publish, publish, publish, work, work, work, work, work, work, expire, reset, reset, reset, overtake, overtake,
   purge, deleteMessage, drop, drop, resend, resend, republish, destroy, replaceUser,
 ];
 
