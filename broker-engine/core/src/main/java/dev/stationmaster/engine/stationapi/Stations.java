@@ -147,6 +147,8 @@ final class Stations {
             return result.resultNow().isNone();
         });
         if (!loss.isEmpty()) {
+            // Scripts for release 0.4.0 find the loss under the first action; the second makes an event.
+            changes.recordLoss(from, "station-remove", name, loss);
             changes.recordLoss(from, UnreadReports.REMOVED, name, loss);
         }
         return result.resultNow();

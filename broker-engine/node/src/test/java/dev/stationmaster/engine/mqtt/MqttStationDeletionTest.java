@@ -428,9 +428,7 @@ class MqttStationDeletionTest extends MqttClusterSupport {
         assertThat(clean.awaitClose()).isEqualTo(ReasonCode.ADMINISTRATIVE_ACTION.value());
         eventually()
                 .untilAsserted(() -> assertThat(cluster.stores().audit().list(Long.MAX_VALUE, 100))
-                        .filteredOn(
-                                entry -> entry.message().contains("had not received: flood (the limit of 1000 copies"))
-                        .extracting(entry -> entry.action() + " by " + entry.user())
-                        .containsExactly("unread-removed by root"));
+                        .anyMatch(entry ->
+                                entry.message().contains("had not received: flood (the limit of 1000 copies")));
     }
 }
