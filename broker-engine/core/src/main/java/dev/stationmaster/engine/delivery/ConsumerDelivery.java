@@ -544,8 +544,13 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         int settled = 0;
         if (isKnown(sequence)) {
             if (!state.isUnsettled(sequence) && isKept(sequence)) {
+                // Dispositions are applied first, so this one would replace an earlier ack in the same record.
+                if (disposition != Disposition.ACKNOWLEDGED
+                        && config.ackPolicy() == AckPolicy.EXPLICIT
+                        && !recorder.draft().hasSettled(sequence)) {
+                    recorder.setDisposition(sequence, disposition);
+                }
                 recorder.draft().settled(sequence);
-                recorder.setDisposition(sequence, disposition);
             }
             settled = state.settle(sequence);
         } else if (wasDeliveredByAnother(sequence, ackSubject)) {

@@ -52,6 +52,11 @@ final class ProgressDraft {
         forget(sequence);
     }
 
+    /// Takes time in proportion to the size of the draft.
+    boolean hasSettled(long sequence) {
+        return Arrays.stream(settled, 0, settledCount).anyMatch(each -> each == sequence);
+    }
+
     /// Settles messages other than by an acknowledgement; both ends belong to the range.
     void disposed(long first, long last, Disposition disposition) {
         dispositions.put(first, last, disposition);

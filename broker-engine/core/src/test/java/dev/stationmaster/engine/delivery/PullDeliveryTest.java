@@ -910,6 +910,27 @@ class PullDeliveryTest {
     }
 
     @Test
+    void aTermRightAfterAnAckDoesNotReplaceIt() {
+        world.group.features().raiseTo(Disposition.FEATURE_LEVEL);
+        String queue = "{\"name\":\"W\",\"subjects\":[\"w\"],\"retention\":\"workqueue\"}";
+        world.group.create(StreamConfigJson.read(RequestBody.parse(queue.getBytes(StandardCharsets.UTF_8))));
+        world.consumer("W", "d", "");
+        world.store("W", "w", 1);
+        world.pull("W", "d", "I", "1");
+        Message got = only("I");
+
+        world.ack(got, "+ACK");
+        world.ack(got, "+TERM");
+        world.group.advance(1500);
+
+        assertThat(world.group.applied)
+                .filteredOn(PartitionCommand.Progress.class::isInstance)
+                .extracting(record -> ((PartitionCommand.Progress) record).progress())
+                .anyMatch(progress -> !progress.settled().isEmpty())
+                .allMatch(progress -> progress.dispositions().isEmpty());
+    }
+
+    @Test
     void aLastDeliveryThatNobodyWaitsForAnyMoreIsMadeToAnother() {
         world.consumer("S", "d", "\"max_deliver\":1,\"ack_wait\":1000000000");
         world.store("S", "s.a", 1);
