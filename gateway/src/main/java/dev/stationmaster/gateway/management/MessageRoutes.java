@@ -57,13 +57,15 @@ public final class MessageRoutes {
     }
 
     private ExportView export(ApiRequest<Void> request) throws InterruptedException {
-        messages.requireRecordingGroups(request.pathValue("name"), MessageEndpoints.EXPORT_WHERE.of(request));
-        return export.page(
+        ExportView page = export.page(
                 request.pathValue("name"),
                 MessageEndpoints.EXPORT_PARTITION.countOf(request),
                 MessageEndpoints.EXPORT_FROM.of(request),
                 MessageEndpoints.UNTIL.of(request),
                 MessageEndpoints.EXPORT_WHERE.of(request));
+        // Second, so that an unknown station is reported as such.
+        messages.requireRecordingGroups(request.pathValue("name"), MessageEndpoints.EXPORT_WHERE.of(request));
+        return page;
     }
 
     @SuppressWarnings("NullAway") // JSON may leave the list out, or name nothing in it.
