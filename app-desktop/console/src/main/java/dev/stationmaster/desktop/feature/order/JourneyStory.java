@@ -35,6 +35,7 @@ final class JourneyStory {
 
     private static final int REASON_CHARS_MAX = 200;
     private static final int OUTCOMES_MAX = 3;
+    private static final List<String> TONES_WORST_FIRST = List.of("bad", "warn", "plain");
 
     /// The dispositions that a message can reach without a delivery.
     private static final List<String> WITHOUT_DELIVERY =
@@ -214,6 +215,7 @@ final class JourneyStory {
                 .findFirst()
                 .or(() -> Stream.concat(view.groups().stream(), neverDelivered())
                         .flatMap(line -> outcome(line).stream())
+                        .sorted(Comparator.comparingInt(one -> TONES_WORST_FIRST.indexOf(one.tone())))
                         .limit(OUTCOMES_MAX)
                         .reduce((first, next) -> new Summary(
                                 first.group(), first.tone(), first.badge(), first.text() + " " + next.text())))
@@ -270,14 +272,16 @@ final class JourneyStory {
         String record;
         if (view.deleted() && view.groups().isEmpty()) {
             record = t("journey.record.none");
-        } else if (view.groups().stream().allMatch(this::isComplete)) {
-            if (view.groups().stream().anyMatch(line -> !line.steps().isEmpty())) {
-                record = t("journey.record.whole");
-            } else {
-                boolean isWaiting =
-                        view.groups().stream().allMatch(line -> line.state().equals("waiting"));
-                record = t(isWaiting ? "journey.record.undelivered" : "journey.record.none");
-            }
+        } else if (view.groups().stream().allMatch(JourneyStory::isComplete)) {
+            record = view.groups().stream().allMatch(line -> line.steps().isEmpty())
+                    ? t("journey.record.undelivered")
+                    : t("journey.record.whole");
+        } else if (view.groups().stream().allMatch(line -> isComplete(line) || mayBeUndelivered(line))) {
+            List<String> groups = view.groups().stream()
+                    .filter(this::mayBeUndelivered)
+                    .map(line -> GroupLabel.of(line.group()))
+                    .toList();
+            record = t("journey.record.none.to", groups.size(), groups.getFirst());
         } else if (since == null) {
             record = t("journey.record.off");
         } else {
@@ -290,16 +294,17 @@ final class JourneyStory {
         return view.deleted() && !isRemovalSummarized ? removal().orElse(t("journey.deleted")) + " " + record : record;
     }
 
-    private boolean isComplete(JourneyView.Line line) {
-        Long since = view.recordedSinceMillis();
-        boolean isAlwaysRecorded = since != null && since <= view.message().storedMillis();
+    private boolean mayBeUndelivered(JourneyView.Line line) {
+        return line.steps().isEmpty() && WITHOUT_DELIVERY.contains(disposition(line));
+    }
+
+    private static boolean isComplete(JourneyView.Line line) {
         long recorded = line.steps().stream()
                 .filter(step -> step.what() == What.DELIVERED)
                 .count();
         return last(line, What.DELIVERED)
                 .map(step -> recorded >= step.deliveries())
-                .orElse(line.state().equals("waiting")
-                        || (isAlwaysRecorded && WITHOUT_DELIVERY.contains(disposition(line))));
+                .orElse(line.state().equals("waiting"));
     }
 
     private static String member(Step step) {

@@ -51,9 +51,8 @@ class JourneyStoryTest {
         assertThat(story.coverage()).isEqualTo("No delivery of it is on record.");
     }
 
-    @ParameterizedTest
-    @CsvSource({"500, All deliveries", "1500, Deliveries before"})
-    void eachOutcomeIsNamedAndASkippedMessageLacksNoDelivery(long recordedSince, String coverage) {
+    @Test
+    void eachOutcomeIsNamedWithTheWorstFirst() {
         List<MessagesView.Delivery> deliveries = List.of(
                 new MessagesView.Delivery("billing", "settled", "resent"),
                 new MessagesView.Delivery("shipping", "settled", "skipped"));
@@ -62,15 +61,15 @@ class JourneyStoryTest {
         JourneyStory story = new JourneyStory(new JourneyView(
                 new MessagesView.Message(1, 7, 1_000, "shop", 9, List.of(), "", false, deliveries),
                 1,
-                recordedSince,
+                500L,
                 List.of(
                         new JourneyView.Line("billing", 0, "settled", steps),
                         new JourneyView.Line("shipping", 0, "settled", List.of()))));
 
         JourneyStory.Summary summary = story.summary().orElseThrow();
-        assertThat(summary.badge()).isEqualTo("resent and acknowledged");
-        assertThat(summary.text()).isEqualTo("billing: resent and acknowledged. shipping: skipped by a reset.");
-        assertThat(story.coverage()).startsWith(coverage);
+        assertThat(summary.badge()).isEqualTo("skipped by a reset");
+        assertThat(summary.text()).isEqualTo("shipping: skipped by a reset. billing: resent and acknowledged.");
+        assertThat(story.coverage()).isEqualTo("No delivery to shipping is on record.");
     }
 
     @Test
