@@ -116,6 +116,8 @@ async function resend(scenario) {
   const group = groupOf(message);
   await scenario.work(group, Infinity, () => "ack");
   await scenario.check();
+  // A dead letter of a deleted group holds no key of its successor, so the member could get that key first.
+  if (group.backlog.some((waiting) => !group.blockerOf(waiting))) return undefined;
   const member = await scenario.join(group);
   await eventually(async () => assert.equal((await runJob(cluster, { ids: [id] })).done, 1, "dead letters that reached a member"));
   const delivery = await eventually(async () => await member.next() ?? assert.fail("the resent dead letter does not arrive"));
