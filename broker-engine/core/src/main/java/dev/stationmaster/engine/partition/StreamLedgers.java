@@ -140,7 +140,7 @@ final class StreamLedgers implements RemovalObserver {
         if (ledger != null && !consumer.config().selection().equals(next.selection())) {
             DispositionRecord record = ledger.dispositions();
             if (record != null) {
-                record.onSelectionUnknown(consumer.deliveredStreamSequence());
+                record.onFilterChanged(consumer.deliveredStreamSequence());
             }
             addRemoved(
                     consumer,

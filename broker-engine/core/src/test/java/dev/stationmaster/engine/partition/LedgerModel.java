@@ -22,6 +22,9 @@ final class LedgerModel {
     /// here.
     long forgottenThrough;
 
+    /// The highest sequence that the consumer has passed or settled, also before a reset.
+    long passedThrough;
+
     List<String> filters;
     long offered;
     long acknowledged;

@@ -82,6 +82,17 @@ class LedgerPropertyTest {
                 .contains(RemovalCause.DELETE);
     }
 
+    @Test
+    void aMessageThatOnlyALaterFilterIncludesIsNotAcknowledgedAfterGoingBack() throws IOException {
+        new Round(new Random(253_458_176), directory).run();
+    }
+
+    @Test
+    void aMessageSettledAheadKeepsItsDispositionAfterGoingBack() throws IOException {
+        new Round(new Random(253_458_321), directory.resolve("removed")).run();
+        new Round(new Random(777_032), directory.resolve("skipped")).run();
+    }
+
     private record Stored(String subject, long timeNanos) {}
 
     private final class Round {
@@ -241,7 +252,7 @@ class LedgerPropertyTest {
                 return;
             }
             model.filters = filters;
-            model.forgottenThrough = Math.max(model.forgottenThrough, view.deliveredStreamSequence());
+            model.forgottenThrough = Math.max(model.forgottenThrough, model.passedThrough);
             TreeSet<Long> next = startingAt(view.deliveredStreamSequence() + 1, model, DeliverPolicy.ALL);
             view.settledAhead().forEach(next::remove);
             next.addAll(view.pending().keySet());
@@ -365,6 +376,8 @@ class LedgerPropertyTest {
         private void compareDispositions(PartitionView.ConsumerView consumer, LedgerModel model) {
             Set<Disposition> settlements =
                     EnumSet.of(Disposition.ACKNOWLEDGED, Disposition.FORWARDED, Disposition.DEAD_LETTERED);
+            model.passedThrough = Math.max(model.passedThrough, consumer.deliveredStreamSequence());
+            consumer.settledAhead().forEach(ahead -> model.passedThrough = Math.max(model.passedThrough, ahead));
             model.forgottenThrough = Math.max(model.forgottenThrough, consumer.initialThrough());
             messages.forEach((sequence, message) -> {
                 if (!model.wants(message.subject()) || model.backlog.contains(sequence)) {

@@ -203,6 +203,14 @@ public final class ConsumerState {
         }
     }
 
+    private long lastPassedOrSettled() {
+        long last = deliveredStream;
+        for (long at = settled.next(last + 1); at != 0; at = settled.next(last + 1)) {
+            last = settled.nextAbsent(at) - 1;
+        }
+        return last;
+    }
+
     /// Takes over the ledger and the held keys of this consumer's state before a reset.
     ///
     /// @param candidates as in [#apply]
@@ -212,7 +220,7 @@ public final class ConsumerState {
         if (record == null) {
             return;
         }
-        long through = Math.max(before.deliveredStream, deliveredStream);
+        long through = Math.max(before.lastPassedOrSettled(), deliveredStream);
         // Also what is offered again: its next settlement replaces this.
         before.recordAbandoned(1, through, Disposition.SKIPPED);
         record.onReset(through);

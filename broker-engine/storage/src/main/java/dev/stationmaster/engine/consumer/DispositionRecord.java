@@ -132,6 +132,11 @@ public final class DispositionRecord {
         recordedFrom = Math.max(recordedFrom, through + 1);
     }
 
+    /// The previous filter also chose among the messages that a reset has put ahead of the consumer again.
+    public void onFilterChanged(long deliveredThrough) {
+        onSelectionUnknown(Math.max(deliveredThrough, disposedThrough));
+    }
+
     /// Records the end of the dead letters in the range. Repeating it changes nothing.
     ///
     /// @param end [Disposition#DEAD_LETTERED] for the undo of a drop
