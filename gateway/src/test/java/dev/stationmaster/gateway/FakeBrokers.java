@@ -11,6 +11,7 @@ import dev.stationmaster.engine.contract.ConsumerPause;
 import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.contract.DeliveryEvents;
+import dev.stationmaster.engine.contract.DispositionQuery;
 import dev.stationmaster.engine.contract.ExchangeGraph;
 import dev.stationmaster.engine.contract.ExchangeRequests;
 import dev.stationmaster.engine.contract.ExchangeRoute;
@@ -78,6 +79,8 @@ public final class FakeBrokers implements Brokers {
         long delivered;
         long pausedUntilMillis;
         int maxAckPending = -1;
+        /// Only reported; requests for its dispositions time out.
+        boolean recordsDispositions;
         final TreeMap<Long, Boolean> pending = new TreeMap<>();
         final TreeSet<Long> givenBack = new TreeSet<>();
         final List<String> verdicts = new CopyOnWriteArrayList<>();
@@ -280,6 +283,9 @@ public final class FakeBrokers implements Brokers {
                                 subject.substring(DeliveryEvents.SUBJECTS.length()),
                                 _ -> DeliveryEvents.Page.without(ConsumerResult.UNKNOWN_STREAM))
                         .apply(Json.mapper().treeToValue(body, DeliveryEvents.class));
+            }
+            if (subject.startsWith(DispositionQuery.SUBJECTS)) {
+                throw new BrokerException(Kind.TIMEOUT, "nats: timeout");
             }
             if (subject.startsWith("$JS.API.CONSUMER.LIST.")) {
                 return consumerList(streams.get(subject.substring(subject.lastIndexOf('.') + 1)), body);
@@ -915,6 +921,9 @@ public final class FakeBrokers implements Brokers {
                 consumer.put("maxAckPending", state.maxAckPending);
                 consumer.put("pausedMs", Math.max(0, state.pausedUntilMillis - System.currentTimeMillis()));
                 consumer.put("ackWaitMs", 10000);
+                if (state.recordsDispositions) {
+                    consumer.put("ledger", Map.of("removed", Map.of(), "dispositions", Map.of()));
+                }
                 consumers.add(consumer);
             });
             Map<String, Object> form = new HashMap<>();

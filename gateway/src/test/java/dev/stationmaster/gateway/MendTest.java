@@ -114,6 +114,51 @@ class MendTest {
         assertThat(comparison.offers()).containsExactly("-trace");
     }
 
+    /// Without a record, as before feature level 7, a settled message is the best available example.
+    @ParameterizedTest
+    @CsvSource({"unrecorded, false, true", "unreported, true, false"})
+    void aSettledMessageIsNoExampleWhileItsDispositionIsUnknown(String station, boolean isRecording, boolean isFound) {
+        synchronized (gateway.brokers) {
+            gateway.brokers.station(station, 1);
+            gateway.brokers.group(station, "billing");
+            FakeBrokers.Durable group =
+                    gateway.brokers.streams.get(station + "$1").durables.get("billing");
+            group.delivered = 2;
+            group.recordsDispositions = isRecording;
+        }
+        produce(station, "{\"a\":1}");
+        produce(station, "{\"a\":2}");
+        long id = letter(station, 2, "{\"a\":2}");
+        assertThat(console("GET", "groups/" + station + "/billing", "").statusCode())
+                .isEqualTo(200);
+
+        LetterComparison comparison =
+                answer(console("GET", "deadletters/" + id + "/compare", ""), LetterComparison.class);
+
+        assertThat(comparison.good() != null).isEqualTo(isFound);
+    }
+
+    @Test
+    void aPartitionThatReportsNoGroupsIsNotTakenToHaveNone() {
+        synchronized (gateway.brokers) {
+            gateway.brokers.station("silent", 1);
+            gateway.brokers.group("silent", "billing");
+            gateway.brokers.silentStream = "silent$1";
+        }
+        try {
+            produce("silent", "{\"a\":1}");
+            produce("silent", "{\"a\":2}");
+            long id = letter("silent", 1, "{\"a\":1}");
+
+            HttpResponse<String> response = console("GET", "deadletters/" + id + "/compare", "");
+
+            assertThat(response.statusCode()).isEqualTo(503);
+            assertThat(response.body()).contains("station silent; try again");
+        } finally {
+            gateway.brokers.silentStream = "";
+        }
+    }
+
     @Test
     void aLetterWithoutAnyGoodMessageIsShownAlone() {
         gateway.brokers.station("alone", 1);

@@ -5,6 +5,7 @@ import dev.stationmaster.gateway.contract.LetterComparison;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
+import dev.stationmaster.gateway.watch.GroupFigures;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
 import java.time.Duration;
@@ -54,9 +55,11 @@ public final class GoodMessages {
     /// schema violation, any stored message will do, because it has passed the schema.
     public List<LetterComparison.Good> of(DeadLetter failed) throws InterruptedException {
         String station = failed.station();
+        List<GroupFigures> groups = messages.groupsOf(station);
         Set<MessagePlace> dead = letters.list(DeadLetterStore.Filter.ofStation(station, DEAD_MAX, 0)).stream()
                 .map(letter -> new MessagePlace(letter.partition(), letter.sequence()))
                 .collect(Collectors.toSet());
+        boolean isSchemaViolation = failed.kind() == DeadLetter.Kind.SCHEMA;
         List<Message> candidates = new ArrayList<>();
         String from = "newest";
         String where = "";
@@ -67,19 +70,24 @@ public final class GoodMessages {
             view.messages().stream()
                     .filter(message -> !dead.contains(new MessagePlace(message.partition(), message.sequence())))
                     .filter(message -> dispositions(message).noneMatch(FAILURES::contains))
+                    .filter(message -> isSchemaViolation || isReported(message, groups))
                     .forEach(candidates::add);
             from = view.next();
             where = where.isEmpty() ? processedByAnyGroup(view) : where;
         }
-        boolean isAnyStoredGood = failed.kind() == DeadLetter.Kind.SCHEMA
-                || messages.groupsOf(station).isEmpty();
         return whole(
                 station,
                 PREFERENCES.stream()
                         .map(preferred -> candidates.stream().filter(preferred).toList())
                         .filter(found -> !found.isEmpty())
                         .findFirst()
-                        .orElse(isAnyStoredGood ? candidates : List.of()));
+                        .orElse(isSchemaViolation || groups.isEmpty() ? candidates : List.of()));
+    }
+
+    /// False if the leader did not report the dispositions that it records: the groups' positions prove nothing.
+    private static boolean isReported(Message message, List<GroupFigures> groups) {
+        return message.delivery().stream().anyMatch(delivery -> delivery.disposition() != null)
+                || groups.stream().noneMatch(RecordedDispositions::isRecording);
     }
 
     /// A search passes a long backlog much faster than pages do. Empty if no group records dispositions.

@@ -169,8 +169,11 @@ public final class MessagesQuery {
                 .station(station);
     }
 
+    /// Empty only if every partition has just reported no group.
     List<GroupFigures> groupsOf(String station) {
-        return figuresThatShow(station, _ -> true).map(StationFigures::groups).orElse(List.of());
+        return figuresThatShow(station, figures -> !figures.groups().isEmpty())
+                .map(StationFigures::groups)
+                .orElse(List.of());
     }
 
     private static Set<Integer> unresponsive(Optional<StationFigures> figures) {

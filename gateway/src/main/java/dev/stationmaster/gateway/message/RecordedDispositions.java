@@ -8,6 +8,7 @@ import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.MessagesView.Delivery;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
+import dev.stationmaster.gateway.watch.GroupFigures;
 import dev.stationmaster.gateway.watch.StationFigures;
 import java.time.Duration;
 import java.util.HashMap;
@@ -51,9 +52,11 @@ record RecordedDispositions(BrokerLink link) {
     }
 
     static boolean isRecording(StationFigures station, String name) {
-        return station.groups().stream()
-                .filter(group -> group.name().equals(name))
-                .flatMap(group -> group.partitions().stream())
+        return station.groups().stream().anyMatch(group -> group.name().equals(name) && isRecording(group));
+    }
+
+    static boolean isRecording(GroupFigures group) {
+        return group.partitions().stream()
                 .map(on -> on.consumer().ledger())
                 .anyMatch(ledger -> ledger != null && ledger.dispositions() != null);
     }

@@ -889,15 +889,19 @@ class PullDeliveryTest {
                                 .containsExactly(new ConsumerProgress.Range(1, 1)));
     }
 
-    @Test
-    void aLateTermOfAMessageThatTheStreamStillHasIsNotRecordedAsAcknowledged() {
+    private Message deliveredFromWorkQueue(String consumerSettings) {
         world.group.features().raiseTo(Disposition.FEATURE_LEVEL);
         String queue = "{\"name\":\"W\",\"subjects\":[\"w\"],\"retention\":\"workqueue\"}";
         world.group.create(StreamConfigJson.read(RequestBody.parse(queue.getBytes(StandardCharsets.UTF_8))));
-        world.consumer("W", "d", "\"ack_wait\":1000000000,\"max_deliver\":1");
+        world.consumer("W", "d", consumerSettings);
         world.store("W", "w", 1);
         world.pull("W", "d", "I", "1");
-        Message got = only("I");
+        return only("I");
+    }
+
+    @Test
+    void aLateTermOfAMessageThatTheStreamStillHasIsNotRecordedAsAcknowledged() {
+        Message got = deliveredFromWorkQueue("\"ack_wait\":1000000000,\"max_deliver\":1");
         world.group.advance(1500);
 
         world.send(got.reply(), "C", "+TERM");
@@ -911,13 +915,7 @@ class PullDeliveryTest {
 
     @Test
     void aTermRightAfterAnAckDoesNotReplaceIt() {
-        world.group.features().raiseTo(Disposition.FEATURE_LEVEL);
-        String queue = "{\"name\":\"W\",\"subjects\":[\"w\"],\"retention\":\"workqueue\"}";
-        world.group.create(StreamConfigJson.read(RequestBody.parse(queue.getBytes(StandardCharsets.UTF_8))));
-        world.consumer("W", "d", "");
-        world.store("W", "w", 1);
-        world.pull("W", "d", "I", "1");
-        Message got = only("I");
+        Message got = deliveredFromWorkQueue("");
 
         world.ack(got, "+ACK");
         world.ack(got, "+TERM");
