@@ -116,8 +116,9 @@ class MendTest {
 
     /// Without a record, as before feature level 7, a settled message is the best available example.
     @ParameterizedTest
-    @CsvSource({"unrecorded, false, true", "unreported, true, false"})
-    void aSettledMessageIsNoExampleWhileItsDispositionIsUnknown(String station, boolean isRecording, boolean isFound) {
+    @CsvSource({"unrecorded, false, 200, good\":{", "unreported, true, 503, try again"})
+    void aSettledMessageIsNoExampleWhileItsDispositionIsUnknown(
+            String station, boolean isRecording, int status, String text) {
         synchronized (gateway.brokers) {
             gateway.brokers.station(station, 1);
             gateway.brokers.group(station, "billing");
@@ -132,10 +133,10 @@ class MendTest {
         assertThat(console("GET", "groups/" + station + "/billing", "").statusCode())
                 .isEqualTo(200);
 
-        LetterComparison comparison =
-                answer(console("GET", "deadletters/" + id + "/compare", ""), LetterComparison.class);
+        HttpResponse<String> response = console("GET", "deadletters/" + id + "/compare", "");
 
-        assertThat(comparison.good() != null).isEqualTo(isFound);
+        assertThat(response.statusCode()).isEqualTo(status);
+        assertThat(response.body()).contains(text);
     }
 
     @Test

@@ -1,16 +1,18 @@
 package dev.stationmaster.gateway.message;
 
 import dev.stationmaster.engine.contract.filter.MessageFilter;
+import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.LetterComparison;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
-import dev.stationmaster.gateway.watch.GroupFigures;
+import dev.stationmaster.gateway.watch.StationFigures;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -26,6 +28,7 @@ public final class GoodMessages {
 
     private static final int GROUPS_SEARCHED_MAX = 10;
     private static final int DEAD_MAX = 10_000;
+    private static final int ATTEMPTS_MAX = 3;
 
     private static final Set<String> FAILURES = Set.of(
             "dead",
@@ -55,39 +58,51 @@ public final class GoodMessages {
     /// schema violation, any stored message will do, because it has passed the schema.
     public List<LetterComparison.Good> of(DeadLetter failed) throws InterruptedException {
         String station = failed.station();
-        List<GroupFigures> groups = messages.groupsOf(station);
         Set<MessagePlace> dead = letters.list(DeadLetterStore.Filter.ofStation(station, DEAD_MAX, 0)).stream()
                 .map(letter -> new MessagePlace(letter.partition(), letter.sequence()))
                 .collect(Collectors.toSet());
         boolean isSchemaViolation = failed.kind() == DeadLetter.Kind.SCHEMA;
+        Optional<StationFigures> figures = isSchemaViolation ? Optional.empty() : messages.figuresWithGroups(station);
         List<Message> candidates = new ArrayList<>();
         String from = "newest";
         String where = "";
         for (int page = 0;
                 page < PAGES_MAX && from != null && candidates.stream().noneMatch(any("acknowledged"));
                 page++) {
-            MessagesView view = messages.page(station, 0, from, PAGE, where, Duration.ZERO);
+            MessagesView view = reportedPage(station, from, where, figures);
             view.messages().stream()
                     .filter(message -> !dead.contains(new MessagePlace(message.partition(), message.sequence())))
                     .filter(message -> dispositions(message).noneMatch(FAILURES::contains))
-                    .filter(message -> isSchemaViolation || isReported(message, groups))
                     .forEach(candidates::add);
             from = view.next();
             where = where.isEmpty() ? processedByAnyGroup(view) : where;
         }
+        boolean isAnyStoredGood = isSchemaViolation
+                || figures.filter(known -> known.groups().isEmpty()).isPresent();
         return whole(
                 station,
                 PREFERENCES.stream()
                         .map(preferred -> candidates.stream().filter(preferred).toList())
                         .filter(found -> !found.isEmpty())
                         .findFirst()
-                        .orElse(isSchemaViolation || groups.isEmpty() ? candidates : List.of()));
+                        .orElse(isAnyStoredGood ? candidates : List.of()));
     }
 
-    /// False if the leader did not report the dispositions that it records: the groups' positions prove nothing.
-    private static boolean isReported(Message message, List<GroupFigures> groups) {
-        return message.delivery().stream().anyMatch(delivery -> delivery.disposition() != null)
-                || groups.stream().noneMatch(RecordedDispositions::isRecording);
+    /// A page with the dispositions that the leaders record: the groups' positions alone prove nothing.
+    private MessagesView reportedPage(String station, String from, String where, Optional<StationFigures> figures)
+            throws InterruptedException {
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            MessagesView view = messages.page(station, 0, from, PAGE, where, Duration.ZERO);
+            if (figures.isEmpty()
+                    || view.messages().stream()
+                            .noneMatch(message -> RecordedDispositions.isMissing(figures.get(), message))) {
+                return view;
+            }
+        }
+        throw new Refusal(
+                Refusal.Kind.UNAVAILABLE,
+                "SM-BROKERS-UNAVAILABLE",
+                "Timed out reading what became of the messages of station " + station + "; try again");
     }
 
     /// A search passes a long backlog much faster than pages do. Empty if no group records dispositions.

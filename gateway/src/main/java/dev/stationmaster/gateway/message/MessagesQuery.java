@@ -169,11 +169,9 @@ public final class MessagesQuery {
                 .station(station);
     }
 
-    /// Empty only if every partition has just reported no group.
-    List<GroupFigures> groupsOf(String station) {
-        return figuresThatShow(station, figures -> !figures.groups().isEmpty())
-                .map(StationFigures::groups)
-                .orElse(List.of());
+    /// The figures have no groups only if every partition has just reported none.
+    Optional<StationFigures> figuresWithGroups(String station) {
+        return figuresThatShow(station, figures -> !figures.groups().isEmpty());
     }
 
     private static Set<Integer> unresponsive(Optional<StationFigures> figures) {

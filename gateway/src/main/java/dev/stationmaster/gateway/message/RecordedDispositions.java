@@ -8,7 +8,6 @@ import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.MessagesView.Delivery;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
-import dev.stationmaster.gateway.watch.GroupFigures;
 import dev.stationmaster.gateway.watch.StationFigures;
 import java.time.Duration;
 import java.util.HashMap;
@@ -52,13 +51,18 @@ record RecordedDispositions(BrokerLink link) {
     }
 
     static boolean isRecording(StationFigures station, String name) {
-        return station.groups().stream().anyMatch(group -> group.name().equals(name) && isRecording(group));
-    }
-
-    static boolean isRecording(GroupFigures group) {
-        return group.partitions().stream()
+        return station.groups().stream()
+                .filter(group -> group.name().equals(name))
+                .flatMap(group -> group.partitions().stream())
                 .map(on -> on.consumer().ledger())
                 .anyMatch(ledger -> ledger != null && ledger.dispositions() != null);
+    }
+
+    /// Whether the message's leader records dispositions, but has reported none for it.
+    static boolean isMissing(StationFigures station, Message message) {
+        return !message.delivery().isEmpty()
+                && message.delivery().stream().allMatch(delivery -> delivery.disposition() == null)
+                && isRecording(station, message.partition());
     }
 
     /// A leader of an earlier release would not respond.
