@@ -12,6 +12,7 @@ import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.replication.Payloads;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.storage.DamagedRecordException;
+import dev.stationmaster.engine.storage.UnreadableSegmentException;
 import dev.stationmaster.engine.time.SuspendAwareTicker;
 import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.worker.IdleDetector;
@@ -522,6 +523,11 @@ final class GroupLoop implements LogReplica, GroupScope {
         } catch (DamagedRecordException e) {
             health().addNeededRecord(e.streamId(), e.sequence());
             stopBroken("entry " + entry.position().index() + " is waiting for a repair: " + e.getMessage());
+            return;
+        } catch (UnreadableSegmentException e) {
+            // Reopening alone would fail at the same entry.
+            requestSnapshot(String.valueOf(e.getMessage()));
+            stopBroken("entry " + entry.position().index() + " is waiting for a snapshot: " + e.getMessage());
             return;
         } catch (RuntimeException e) {
             LOG.error(

@@ -12,6 +12,7 @@ import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.simulation.disk.SimulatedDisk;
 import dev.stationmaster.engine.storage.CheckpointFile;
 import dev.stationmaster.engine.storage.FileInUseException;
+import dev.stationmaster.engine.storage.UnreadableSegmentException;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -188,6 +189,16 @@ class GroupLoopTest {
         assertThat(loop.isBroken()).isFalse();
     }
 
+    @Test
+    void anEntryThatNeedsAnUnreadableSegmentRequestsASnapshot() {
+        go.countDown();
+
+        apply(batch(1, "unreadable", outcome -> {}));
+
+        await().atMost(PATIENCE).until(loop::isBroken);
+        assertThat(heard).contains("snapshot needed");
+    }
+
     private void lead() {
         go.countDown();
         leaderReady = true;
@@ -232,6 +243,9 @@ class GroupLoopTest {
             }
             byte[] text = new byte[command.remaining() - 2];
             command.position(command.position() + 2).get(text);
+            if (new String(text).equals("unreadable")) {
+                throw new UnreadableSegmentException("a record header is damaged", directory, 91);
+            }
             heard.add(new String(text));
             return Outcome.Done.EMPTY;
         }
@@ -313,7 +327,7 @@ class GroupLoopTest {
         public void closeBroken(String reason) {}
     }
 
-    private static final class Deaf implements LoopListener {
+    private final class Deaf implements LoopListener {
         @Override
         public void onLeaderChanged(GroupId group, int node, long term) {}
 
@@ -349,6 +363,8 @@ class GroupLoopTest {
         }
 
         @Override
-        public void onSnapshotNeeded(String reason) {}
+        public void onSnapshotNeeded(String reason) {
+            heard.add("snapshot needed");
+        }
     }
 }

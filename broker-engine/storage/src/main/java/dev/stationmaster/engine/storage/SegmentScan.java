@@ -6,7 +6,8 @@ import java.util.function.Consumer;
 /// Reads all records of a segment from its first byte to make its index again.
 ///
 /// A damaged record keeps its place, with the subject that its bytes show. Where its head is damaged, its end is where
-/// the next sequence begins; damage that hides more than one record ends the scan with a [StorageException].
+/// the next sequence begins; damage that hides more than one record ends the scan with an
+/// [UnreadableSegmentException].
 final class SegmentScan {
     /// Indexed for a record whose subject cannot be located.
     private static final String UNKNOWN_SUBJECT = "_DAMAGED";
@@ -77,12 +78,12 @@ final class SegmentScan {
     }
 
     private StorageException damagedHead(long offset) {
-        return new StorageException("a record header is damaged", file.path(), offset, null);
+        return new UnreadableSegmentException("a record header is damaged", file.path(), offset);
     }
 
     private int head(long offset) {
         if (recordsEnd - offset < RecordFormat.OVERHEAD) {
-            throw new StorageException("the last record is truncated", file.path(), offset, null);
+            throw new UnreadableSegmentException("the last record is truncated", file.path(), offset);
         }
         return RecordFormat.HEAD;
     }
