@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.management;
 
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.StepwiseChange;
 import dev.stationmaster.gateway.api.CompatSchemaEndpoints;
 import dev.stationmaster.gateway.compat.AnswerForms;
 import dev.stationmaster.gateway.compat.RequestForms;
@@ -124,7 +125,10 @@ public final class CompatSchemaRoutes {
         Schema schema = admin.get(Bodies.text(body, "schema_name"));
         List<StationsReply.Station> known =
                 Bodies.texts(body, "station_names").stream().map(stations::get).toList();
-        known.forEach(station -> attached.set(station.name(), new StationSchema(schema.name(), null), request.user()));
+        StepwiseChange steps = new StepwiseChange();
+        known.forEach(station -> steps.run(
+                "updated station " + station.name(),
+                () -> attached.set(station.name(), new StationSchema(schema.name(), null), request.user())));
         return SchemaForms.attached(schema);
     }
 

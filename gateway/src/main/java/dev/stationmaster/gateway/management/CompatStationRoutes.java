@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.management;
 
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.StepwiseChange;
 import dev.stationmaster.gateway.api.CompatStationEndpoints;
 import dev.stationmaster.gateway.compat.AnswerForms;
 import dev.stationmaster.gateway.compat.LetterForm;
@@ -110,7 +111,8 @@ public final class CompatStationRoutes {
         List<String> known = Bodies.texts(body, "station_names").stream()
                 .map(name -> stations.get(name).name())
                 .toList();
-        known.forEach(stations::remove);
+        StepwiseChange steps = new StepwiseChange();
+        known.forEach(station -> steps.run("deleted station " + station, () -> stations.remove(station)));
         return new AnswerForms.Done();
     }
 
@@ -118,12 +120,15 @@ public final class CompatStationRoutes {
         ObjectNode body = request.json();
         StationsReply.Station station = stations.get(Bodies.text(body, "station_name"));
         List<Integer> partitions = partitions(station, Bodies.numbers(body, "partitions_list"));
+        StepwiseChange steps = new StepwiseChange();
         if (Bodies.flag(body, "purge_station").orElse(false)) {
-            stations.purge(station.name(), partitions);
+            steps.run("purged the messages", () -> stations.purge(station.name(), partitions));
         }
         if (Bodies.flag(body, "purge_dls").orElse(false)) {
             List<Integer> chosen = partitions.isEmpty() ? List.of(0) : partitions;
-            chosen.forEach(partition -> deadLetters.purge(station.name(), partition));
+            chosen.forEach(partition -> steps.run(
+                    "dropped the dead letters of partition " + partition,
+                    () -> deadLetters.purge(station.name(), partition)));
         }
         return new AnswerForms.Done();
     }
@@ -167,16 +172,22 @@ public final class CompatStationRoutes {
             stations.create(StationRequest.named(name), request.user());
         }
         StationsReply.Station target = stations.get(name);
-        known.forEach(station -> stations.update(station, StationChange.ofDlsStation(target.name())));
+        StepwiseChange steps = new StepwiseChange();
+        known.forEach(station -> steps.run(
+                "updated station " + station.name(),
+                () -> stations.update(station, StationChange.ofDlsStation(target.name()))));
         return forms.created(target);
     }
 
     private AnswerForms.Done detachDls(ApiRequest<RequestForms.DlsStation> request) {
         ObjectNode body = request.json();
         String name = Bodies.text(body, "name").toLowerCase(Locale.ROOT);
+        StepwiseChange steps = new StepwiseChange();
         named(body).stream()
                 .filter(station -> name.equals(station.dlsStation()))
-                .forEach(station -> stations.update(station, StationChange.ofDlsStation("")));
+                .forEach(station -> steps.run(
+                        "updated station " + station.name(),
+                        () -> stations.update(station, StationChange.ofDlsStation(""))));
         return new AnswerForms.Done();
     }
 

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.management;
 
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.StepwiseChange;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.sdk.Name;
 import dev.stationmaster.metadata.MetadataException;
@@ -16,6 +17,12 @@ final class Refusals {
         return Optional.ofNullable(
                 switch (failure) {
                     case Refusal refusal -> refusal;
+                    case StepwiseChange.IncompleteException e
+                    when e.getCause() instanceof Exception cause ->
+                        of(cause)
+                                .map(last -> new Refusal(
+                                        last.kind(), last.code(), last.text() + ". Already done: " + e.getMessage()))
+                                .orElse(null);
                     case BrokerException e -> ofBroker(e);
                     case MetadataException e -> ofMetadata(e);
                     case Name.InvalidNameException e ->

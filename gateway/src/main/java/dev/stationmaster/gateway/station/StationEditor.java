@@ -3,12 +3,16 @@ package dev.stationmaster.gateway.station;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.contract.StreamMove;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.StepwiseChange;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.metadata.Tag;
 import dev.stationmaster.metadata.TagStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Changes the settings and the tags of a station that is there.
@@ -48,7 +52,18 @@ public final class StationEditor {
         StationsReply.Station before = stations.get(name);
         // Validates the replicas before anything else changes.
         List<StreamMove> planned = changeReplicas(before, change, true);
-        if (!change.withReplicas(null).changesNothing()) {
+        StepwiseChange steps = new StepwiseChange();
+        if (Stream.of(
+                        change.retentionType(),
+                        change.retentionValue(),
+                        change.idempotencyWindowMillis(),
+                        change.dlsPoison(),
+                        change.dlsSchemaverse(),
+                        change.dlsStation())
+                .anyMatch(Objects::nonNull)) {
+            steps.run("changed the settings", () -> stations.update(before, change));
+        } else if (!change.withReplicas(null).changesNothing()) {
+            // Changes nothing, but refuses a plain stream and a cluster without a quorum.
             stations.update(before, change);
         }
         if (Boolean.TRUE.equals(change.dryRun())) {
@@ -59,13 +74,15 @@ public final class StationEditor {
                     .loss(effect.loss())
                     .build();
         }
-        // Each can be done again: who is told that the metadata is away repeats the whole.
-        added.forEach(tag -> tags.attach(TagStore.Kind.STATION, before.name(), tag, Tag.DEFAULT_COLOR));
-        removed.forEach(tag -> tags.detach(TagStore.Kind.STATION, before.name(), tag));
+        added.forEach(tag -> steps.run(
+                "added tag " + tag, () -> tags.attach(TagStore.Kind.STATION, before.name(), tag, Tag.DEFAULT_COLOR)));
+        removed.forEach(
+                tag -> steps.run("removed tag " + tag, () -> tags.detach(TagStore.Kind.STATION, before.name(), tag)));
         if (mode != null) {
-            recording.set(before, mode);
+            steps.run("set the recording", () -> recording.set(before, mode));
         }
-        List<StreamMove> started = changeReplicas(before, change, false);
+        List<StreamMove> started = new ArrayList<>();
+        steps.run("changed the replicas", () -> started.addAll(changeReplicas(before, change, false)));
         return new StationChange.Done(query.settings(stations.get(name)), null, started);
     }
 
