@@ -15,29 +15,47 @@ import { t } from './texts.js';
  * @property {string[]} stations
  * @property {boolean} dismissible
  * @property {{vhost: string, name: string} | null} [exchange]
- * @typedef {{items: Item[], more: Record<string, number>, unchecked: string[]}} Attention
+ * @property {{subject: string, remedy: string, expectable: boolean}} details
+ * @typedef {{kind: string, subject: string, station: string}} Mark
+ * @typedef {{items: Item[], more: Record<string, number>, unchecked: string[], expected?: Mark[]}} Attention
+ * @typedef {[string, () => Promise<void>]} Action
  */
 
 /** @param {Attention} attention */
 export const problemCount = ({ items, more }) => Object.values(more).reduce((sum, number) => sum + number, items.length);
 
 /** @param {Attention} attention */
-export function attentionList({ items, more, unchecked }) {
+export function attentionList({ items, more, unchecked, expected = [] }) {
   const isLastOfKind = (/** @type {number} */ index) => items[index + 1]?.kind !== items[index].kind;
-  return items.length === 0 && unchecked.length === 0 ? nothing : html`<ul class="card wants">
+  return items.length + unchecked.length + expected.length === 0 ? nothing : html`<ul class="card wants">
     ${items.map((item, index) => html`${itemRow(item)}${isLastOfKind(index) && more[item.kind] ? moreRow(item, more[item.kind]) : nothing}`)}
     ${unchecked.length === 0 ? nothing : row('warning', ['', t.attention.unchecked(unchecked)], '')}
+    ${expected.map(markRow)}
   </ul>`;
+}
+
+/** @param {Mark} expected */
+function markRow(expected) {
+  const remove = async () => {
+    await post('attention/expected/remove', expected);
+    tell(t.attention.unmarked);
+  };
+  return row('info', ['', t.attention.mark(expected)], '', [[t.attention.unmark, remove]]);
 }
 
 /** @param {Item} item */
 function itemRow(item) {
   const named = { ...item, station: shownName(item.station), stations: item.stations.map(shownName) };
-  const dismiss = async () => {
-    await post('attention/dismiss', { kind: item.kind, station: item.station, vhost: item.exchange?.vhost, exchange: item.exchange?.name });
-    tell(t.attention.dismissed);
-  };
-  return row(item.severity, t.attention.item(named, now()) ?? [item.text, ''], address(item), item.dismissible ? dismiss : null);
+  const selected = { kind: item.kind, station: item.station, subject: item.details.subject };
+  /** @type {(label: string, path: string, done: string) => Action} */
+  const action = (label, path, done) => [label, async () => {
+    await post(path, selected);
+    tell(done);
+  }];
+  return row(item.severity, t.attention.item(named, now()) ?? [item.text, item.details.remedy], address(item), [
+    ...item.dismissible ? [action(t.attention.dismiss, 'attention/dismiss', t.attention.dismissed)] : [],
+    ...item.details.expectable ? [action(t.attention.expect, 'attention/expected', t.attention.marked)] : [],
+  ]);
 }
 
 /**
@@ -68,10 +86,10 @@ function address({ kind, station, group }) {
  * @param {string} severity
  * @param {string[]} texts the problem and its evidence
  * @param {string} href
- * @param {(() => Promise<void>) | null} dismiss
+ * @param {Action[]} actions
  */
-const row = (severity, [what, why], href, dismiss = null) => html`
+const row = (severity, [what, why], href, actions = []) => html`
   <li>${severity === 'critical' ? mark('bad') : severity === 'info' ? mark('ok', 'quiet') : mark('warn')}
     <span><b>${what}</b> <span class="muted">${why}</span></span>
-    ${dismiss ? html`<button class="link" aria-label="${t.attention.dismiss}: ${what}" @click=${attempt(dismiss)}>${t.attention.dismiss}</button>` : nothing}
+    ${actions.map(([label, run]) => html`<button class="link" aria-label="${label}: ${what || why}" @click=${attempt(run)}>${label}</button>`)}
     ${href ? html`<a href=${href} aria-label="${t.look}: ${what || why}">${t.look}</a>` : nothing}</li>`;

@@ -284,6 +284,11 @@ export const de = {
     unchecked: checks => `Nicht vollständig geprüft: ${checks.map(check => de.attention.checks[check] ?? check).join(', ')}.`,
     dismiss: 'Ausblenden',
     dismissed: 'Für alle Benutzer ausgeblendet, bis es wieder auftritt.',
+    expect: 'Als erwartet markieren',
+    marked: 'Für alle Benutzer als erwartet markiert. Es wird nicht mehr angezeigt oder gemeldet.',
+    mark: ({ kind, subject }) => `Als erwartet markiert: ${kind === 'any' ? 'jedes Problem' : kind}${subject && ` von ${subject}`}.`,
+    unmark: 'Markierung entfernen',
+    unmarked: 'Markierung entfernt.',
   },
 
   letters: {

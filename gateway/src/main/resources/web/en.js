@@ -271,6 +271,11 @@ export const en = {
     unchecked: checks => `Could not fully check: ${checks.map(check => en.attention.checks[check] ?? check).join(', ')}.`,
     dismiss: 'Dismiss',
     dismissed: 'Dismissed for all users, until it occurs again.',
+    expect: 'Mark as expected',
+    marked: 'Marked as expected for all users. It is no longer listed or notified.',
+    mark: ({ kind, subject }) => `Marked as expected: ${kind === 'any' ? 'every problem' : kind}${subject && ` of ${subject}`}.`,
+    unmark: 'Remove mark',
+    unmarked: 'Removed the mark.',
   },
 
   letters: {

@@ -106,6 +106,18 @@ groups:
 
   - name: stationmaster-messages
     rules:
+      # The kinds that are left out have rules of their own.
+      - alert: StationmasterProblem
+        expr: |
+          memphis_problems{severity!="info",
+            kind!~"database|node-down|node-degraded|quorum-lost|lost-messages|recreated-streams|removed-unread|dead-letters|lagging-group"} > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Problems of kind {{ $labels.kind }} need attention
+          description: Run `stationmaster status` to see them and their remedies.
+
       - alert: StationmasterLagGrowing
         expr: |
           sum by (job, instance, station, consumer_group) (memphis_cg_lag_messages) > 1000

@@ -130,6 +130,22 @@ tests:
           - labels: '{alertname="StationmasterCertificateExpiring"}'
             value: 1
 
+  - name: a problem without a rule of its own is reported after five minutes
+    interval: 1m
+    input_series:
+      - series: memphis_problems{kind="dropped-messages", severity="warning"}
+        values: 1+0x10
+      - series: memphis_problems{kind="single-replica", severity="info"}
+        values: 1+0x10
+      - series: memphis_problems{kind="database", severity="critical"}
+        values: 1+0x10
+    promql_expr_test:
+      - expr: count by (alertname, kind) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - labels: '{alertname="StationmasterProblem", kind="dropped-messages"}'
+            value: 1
+
   - name: streams that restarted empty are reported for an hour
     interval: 1m
     input_series:

@@ -106,6 +106,8 @@ public final class FakeBrokers implements Brokers {
     /// What the leader of a stream has on record of its deliveries.
     final Map<String, Function<DeliveryEvents, DeliveryEvents.Page>> records = new ConcurrentHashMap<>();
     volatile boolean down;
+    /// Only the requests that a node answers from its own copy succeed.
+    volatile boolean hasNoQuorum;
     /// How long a picture of the cluster takes, as when a node that died is waited for.
     volatile long clusterTakesNanos;
     /// Requests for the list of all stations time out, as on an overloaded node. Lookups by name still succeed.
@@ -267,6 +269,9 @@ public final class FakeBrokers implements Brokers {
         public byte[] request(String subject, byte[] payload, Duration timeout) {
             requests.add(subject);
             checkUp();
+            if (hasNoQuorum && !subject.equals("$SM.API.STATIONS") && !subject.equals("$SM.API.CLUSTER")) {
+                throw new BrokerException(Kind.TIMEOUT, "nats: timeout");
+            }
             synchronized (FakeBrokers.this) {
                 JsonNode body = Json.mapper().readTree(payload);
                 Object answer = answer(subject, body);

@@ -43,6 +43,9 @@ final class RunningGateway implements AutoCloseable {
     final MetadataStores metadata = MetadataStores.inMemory();
     final Gateway gateway;
 
+    /// Whether the gateway's calls of `metadata` fail.
+    volatile boolean isDatabaseDown;
+
     RunningGateway() throws IOException {
         this(new FakeBrokers(), config(null));
     }
@@ -75,7 +78,7 @@ final class RunningGateway implements AutoCloseable {
                 RestSettings.of(new Environment(environment)),
                 MetricsSettings.from(environment),
                 brokers,
-                metadata,
+                UnreliableStores.of(metadata, () -> isDatabaseDown),
                 clock);
         DOCUMENTS.put(URI.create(rest()).getPort(), ApiDocument.of(gateway.restRoutes()));
         DOCUMENTS.put(URI.create(api()).getPort(), ApiDocument.of(gateway.apiRoutes()));

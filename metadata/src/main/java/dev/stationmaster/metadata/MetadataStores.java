@@ -40,7 +40,8 @@ public interface MetadataStores extends AutoCloseable {
     MetadataStatus status();
 
     /// A value that is cheap to read and differs after any write by any process; empty if the store cannot tell. It may
-    /// also differ without one. Read it before the data that it stands for.
+    /// also differ without one. Read it before the data that it stands for. After it has found the database
+    /// unavailable, other calls fail without waiting for as long as it is repeated and fails.
     default Optional<String> changeToken() {
         return Optional.empty();
     }

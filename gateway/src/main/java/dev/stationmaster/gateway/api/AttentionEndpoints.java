@@ -31,5 +31,24 @@ public final class AttentionEndpoints {
             .returns(DoneView.class)
             .errors(400);
 
+    public static final ApiEndpoint<AttentionView.Expected, DoneView> EXPECT = ApiEndpoint.post(
+                    "/api/console/attention/expected",
+                    new Permission.Write(RequestField.body("station")),
+                    AuditEvent.of("attention-expect", "Marked {kind} as expected for '{subject}'", "station"))
+            .summary("Keep one kind of problem of one subject off the list and out of notifications")
+            .accepts(AttentionView.Expected.class)
+            .returns(DoneView.class)
+            .errors(400);
+
+    public static final ApiEndpoint<AttentionView.Expected, DoneView> REMOVE_MARK = ApiEndpoint.post(
+                    "/api/console/attention/expected/remove",
+                    new Permission.Write(RequestField.body("station")),
+                    AuditEvent.of(
+                            "attention-unmark", "Removed the mark of {kind} as expected for '{subject}'", "station"))
+            .summary("List a problem that was marked as expected again; does nothing if it has no mark")
+            .accepts(AttentionView.Expected.class)
+            .returns(DoneView.class)
+            .errors(400);
+
     private AttentionEndpoints() {}
 }

@@ -17,6 +17,11 @@ public interface AttentionCheck {
     /// Its name in [AttentionView#unchecked].
     String name();
 
+    /// The kinds of item that it finds, the worst first.
+    default List<String> kinds() {
+        return List.of();
+    }
+
     /// Returns only what the caller may see.
     Result run(Picture picture, Rights rights);
 }

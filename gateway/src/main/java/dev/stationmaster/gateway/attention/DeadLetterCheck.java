@@ -45,6 +45,11 @@ public final class DeadLetterCheck implements AttentionCheck {
     }
 
     @Override
+    public List<String> kinds() {
+        return List.of(AttentionView.DEAD_LETTERS);
+    }
+
+    @Override
     public Result run(Picture picture, Rights rights) {
         try {
             return counts.get()
@@ -91,6 +96,7 @@ public final class DeadLetterCheck implements AttentionCheck {
                 .count(latest.count)
                 .latestMillis(latest.at.toEpochMilli())
                 .reason(latest.reason)
+                .remedy("Resend or drop them.", "dls", "ls", "--station=" + station, "--causes")
                 .dismissible(rights.mayWrite(station))
                 .build();
     }

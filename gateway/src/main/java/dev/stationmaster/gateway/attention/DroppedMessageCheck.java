@@ -48,6 +48,11 @@ public final class DroppedMessageCheck implements AttentionCheck {
     }
 
     @Override
+    public List<String> kinds() {
+        return List.of(AttentionView.DROPPED_MESSAGES);
+    }
+
+    @Override
     public Result run(Picture picture, Rights rights) {
         if (!picture.isCurrent()) {
             return Result.UNKNOWN;
@@ -75,6 +80,13 @@ public final class DroppedMessageCheck implements AttentionCheck {
                 .count(drop.count())
                 .latestMillis(drop.lastMillis())
                 .exchange(new AttentionView.DroppingExchange(drop.vhost(), drop.exchange(), key, drop.firstMillis()))
+                .sinceMillis(drop.firstMillis())
+                .remedy(
+                        "Bind a queue, or correct the routing key.",
+                        "exchange",
+                        "info",
+                        "--vhost=" + drop.vhost(),
+                        drop.exchange().isEmpty() ? ExchangeGraph.DEFAULT_EXCHANGE : drop.exchange())
                 .dismissible(rights.mayWrite(drop.roleName()))
                 .build();
     }

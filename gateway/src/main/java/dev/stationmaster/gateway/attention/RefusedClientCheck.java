@@ -29,6 +29,11 @@ public final class RefusedClientCheck implements AttentionCheck {
     }
 
     @Override
+    public List<String> kinds() {
+        return List.of(AttentionView.REFUSED_CLIENTS);
+    }
+
+    @Override
     public Result run(Picture picture, Rights rights) {
         if (!rights.manages()) {
             return Result.NONE;
@@ -53,6 +58,7 @@ public final class RefusedClientCheck implements AttentionCheck {
                 .client(latest.host())
                 .user(latest.user())
                 .reason(ItemText.shorten(latest.message()))
+                .remedy("Correct the credentials or the role of the client.", "connection", "ls", "--refused")
                 .dismissible(true)
                 .build();
     }

@@ -43,6 +43,11 @@ public final class RejectionCheck implements AttentionCheck {
     }
 
     @Override
+    public List<String> kinds() {
+        return List.of(AttentionView.SCHEMA_REJECTIONS);
+    }
+
+    @Override
     public Result run(Picture picture, Rights rights) {
         if (!picture.isCurrent() || picture.sample().stations().isEmpty()) {
             return Result.UNKNOWN;
@@ -83,6 +88,7 @@ public final class RejectionCheck implements AttentionCheck {
                 .count(rejected.count())
                 .latestMillis(rejected.lastMillis())
                 .client(ItemText.shorten(rejected.producer()))
+                .remedy("Fix the producer or the schema.", "schema", "show", station.schema())
                 .dismissible(rights.mayWrite(station.name()))
                 .build();
     }

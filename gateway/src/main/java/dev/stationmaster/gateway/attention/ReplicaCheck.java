@@ -50,6 +50,11 @@ public final class ReplicaCheck implements AttentionCheck {
     }
 
     @Override
+    public List<String> kinds() {
+        return List.of(AttentionView.SINGLE_REPLICA);
+    }
+
+    @Override
     public Result run(Picture picture, Rights rights) {
         if (!picture.isCurrent() || picture.sample().stations().isEmpty()) {
             return Result.UNKNOWN;
@@ -87,6 +92,7 @@ public final class ReplicaCheck implements AttentionCheck {
                 .stations(names.subList(0, Math.min(NAMED_MAX, names.size())))
                 .nodes(nodes(stations, cluster))
                 .latestMillis(newestMillis)
+                .remedy("Give the stations three replicas.")
                 .dismissible(rights.manages())
                 .build();
     }

@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.backup;
 
 import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.attention.Expectations;
 import dev.stationmaster.gateway.compat.ClusterSettings;
 import dev.stationmaster.gateway.compat.CompanyLogo;
 import dev.stationmaster.gateway.contract.BackupManifest;
@@ -31,6 +32,7 @@ public final class MetadataTransfer {
             ClusterSettings.CONFIG,
             ClusterSettings.ANALYTICS,
             CompanyLogo.SETTING,
+            Expectations.SETTING,
             StationDefaults.RETENTION,
             StationDefaults.REPLICAS,
             RowRetention.DEAD_LETTER_HOURS,

@@ -260,6 +260,10 @@ public final class Gateway implements AutoCloseable {
                 jobs,
                 audit,
                 certificate,
+                problems -> {
+                    exporter.setProblemList(problems);
+                    watching.notifier().setProblemList(problems);
+                },
                 clock);
         apiRouter = management.routes();
         beforeListening.run();

@@ -8,9 +8,13 @@ import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.api.DashboardEndpoints;
 import dev.stationmaster.gateway.attention.AttentionCheck;
 import dev.stationmaster.gateway.attention.AttentionList;
+import dev.stationmaster.gateway.attention.DatabaseCheck;
 import dev.stationmaster.gateway.attention.DeadLetterCheck;
 import dev.stationmaster.gateway.attention.DroppedMessageCheck;
 import dev.stationmaster.gateway.attention.GroupCheck;
+import dev.stationmaster.gateway.attention.LossCheck;
+import dev.stationmaster.gateway.attention.NodeCheck;
+import dev.stationmaster.gateway.attention.QuorumCheck;
 import dev.stationmaster.gateway.attention.RefusedClientCheck;
 import dev.stationmaster.gateway.attention.RejectionCheck;
 import dev.stationmaster.gateway.attention.ReplicaCheck;
@@ -147,6 +151,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Puts the management API together.
@@ -214,6 +219,7 @@ final class Sites {
             Jobs jobs,
             AuditTrail audit,
             Supplier<Optional<CertificateExpiry>> certificate,
+            Consumer<AttentionList> onProblemList,
             Clock clock) {
         AdminTokens tokens = new AdminTokens(config.jwtSecret(), config.refreshJwtSecret(), clock);
         UserLogin login = new UserLogin(metadata.users(), passwords, tokens, known);
@@ -251,6 +257,8 @@ final class Sites {
         GroupAdmin groupAdmin = new GroupAdmin(brokers.internal(), stations, metadata.undos());
         Undos undos = new Undos(metadata.undos(), List.of(groupAdmin, deadLetters, schemaAdmin, stationSchemas));
         ConnzReader connz = new ConnzReader(addresses);
+        AttentionList problems = attentionList(cluster, groups, deadLetters, connz, clock);
+        onProblemList.accept(problems);
         return new ManagementSite(login, new Authorizer(metadata, undos, stationSchemas), config.webPages(), audit)
                 .with(users::addTo)
                 .with(new UserRoutes(new UsersQuery(userAdmin, connz), userAdmin)::addTo)
@@ -291,7 +299,7 @@ final class Sites {
                 .with(schemaRoutes(stations, browser)::addTo)
                 .with(new CompatSchemaRoutes(metadata, schemaAdmin, schemaForms, stations, stationSchemas)::addTo)
                 .with(new NotificationRoutes(watching.notifier())::addTo)
-                .with(attentionRoutes(groups, deadLetters, connz, clock)::addTo)
+                .with(new AttentionRoutes(problems)::addTo)
                 .with(dashboard::addTo)
                 .showing(DashboardEndpoints.GET_FALLBACK_PAGE, dashboard::page)
                 .with(new CompatMessageRoutes(messages, removal)::addTo)
@@ -314,10 +322,14 @@ final class Sites {
                 new RetainedClearing(index));
     }
 
-    private AttentionRoutes attentionRoutes(
-            GroupsQuery groups, DeadLetterAdmin deadLetters, ConnzReader connz, Clock clock) {
+    private AttentionList attentionList(
+            ClusterQuery cluster, GroupsQuery groups, DeadLetterAdmin deadLetters, ConnzReader connz, Clock clock) {
         ClosedConnectionsQuery closed = new ClosedConnectionsQuery(connz::readClosed);
         List<AttentionCheck> checks = List.of(
+                new LossCheck(watch::losses),
+                new QuorumCheck(watch::outages),
+                new NodeCheck(cluster::nodes, watch::outages),
+                new DatabaseCheck(metadata::status, watching.rows()::failingSinceMillis),
                 new GroupCheck(rights -> groups.view(Optional.empty(), GroupsQuery.LIMIT_MAX, rights)),
                 new RejectionCheck(brokers.internal()),
                 new DroppedMessageCheck(brokers.internal()),
@@ -325,7 +337,7 @@ final class Sites {
                         () -> closed.list(ClosedConnectionsView.Outcome.REFUSED, "", Integer.MAX_VALUE), clock),
                 new DeadLetterCheck(deadLetters::counts, metadata.deadLetters(), clock),
                 new ReplicaCheck(brokers.internal()));
-        return new AttentionRoutes(new AttentionList(watch::look, checks, metadata.settings(), clock));
+        return new AttentionList(watch::look, checks, metadata.settings(), clock);
     }
 
     private BackupRoutes backupRoutes(UserAdmin users, AuditTrail audit, Clock clock) {

@@ -73,8 +73,10 @@ public final class ClusterQuery {
         boolean fresh = picture.isCurrent();
         List<ClusterReply.Group> groups = cluster.map(ClusterReply::groupList).orElse(List.of());
         List<ClusterView.Node> nodes = new Nodes(picture, supervised, fresh).list(cluster);
-        Health health =
+        MetadataStatus database = metadata.status();
+        Health ofNodes =
                 Health.of(nodes, groups, picture.allWithInternal(), fresh).visibleTo(rights);
+        Health health = describe(database).map(ofNodes::degradedBy).orElse(ofNodes);
         Optional<String> problem = gatewayProblem.get();
         return new ClusterView(
                 cluster.map(ClusterReply::clusterName).orElse(""),
@@ -87,7 +89,7 @@ public final class ClusterQuery {
                                 .orElse(""),
                 health.trouble(),
                 nodes,
-                services(problem.isEmpty() ? "healthy" : "degraded"),
+                services(problem.isEmpty() ? "healthy" : "degraded", database),
                 groups.stream().map(ClusterQuery::group).toList(),
                 placements(picture, groups, rights),
                 totals(picture, fresh),
@@ -95,6 +97,22 @@ public final class ClusterQuery {
                         .reversed(),
                 picture.ageMillis(),
                 cluster.map(ClusterReply::missingList).orElse(List.of()));
+    }
+
+    public List<ClusterView.Node> nodes(Picture picture) {
+        return new Nodes(picture, supervisor.recentStatus(), picture.isCurrent()).list(picture.cluster());
+    }
+
+    /// The problem of the database and its effect; empty if there is none.
+    public static Optional<String> describe(MetadataStatus status) {
+        return switch (status) {
+            case MetadataStatus.Ready _ -> Optional.empty();
+            case MetadataStatus.Unavailable _ ->
+                Optional.of(
+                        "The database is unavailable, so users, schemas and dead letters cannot be read or changed.");
+            case MetadataStatus.WrongSchema(int found, int needed) ->
+                Optional.of("The database has schema version " + found + ", but this release uses " + needed + ".");
+        };
     }
 
     private static long uptime(Optional<SupervisorStatus> supervised, List<ClusterView.Node> nodes) {
@@ -108,15 +126,15 @@ public final class ClusterQuery {
                         .orElse(0));
     }
 
-    private List<ClusterView.Service> services(String gatewayState) {
-        String database = switch (metadata.status()) {
+    private List<ClusterView.Service> services(String gatewayState, MetadataStatus status) {
+        String database = switch (status) {
             case MetadataStatus.Ready _ -> "healthy";
             case MetadataStatus.WrongSchema _ -> "degraded";
             case MetadataStatus.Unavailable _ -> "down";
         };
         int port = supervisor
                 .recentStatus()
-                .map(status -> status.postgres().port())
+                .map(supervised -> supervised.postgres().port())
                 .orElse(0);
         Gateway own = gateway.get();
         return List.of(

@@ -5,6 +5,8 @@ import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ClusterView.Trouble;
 import dev.stationmaster.gateway.contract.ClusterView.TroubleKind;
+import dev.stationmaster.gateway.contract.NodeStatus;
+import dev.stationmaster.gateway.contract.Quorum;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.watch.ClusterReply.Group;
 import dev.stationmaster.gateway.watch.ClusterReply.Member;
@@ -21,11 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// The health of the cluster, derived from that of its nodes and replicas: a state, and a few sentences on which
 /// stations are affected and what to do. A quorum counts only in-sync replicas.
 ///
-/// @param trouble null when healthy
+/// @param trouble null when the nodes are healthy
 record Health(String state, String sentence, ClusterView.@Nullable Trouble trouble) {
-    /// States of a node whose process is known not to serve.
-    private static final Set<String> NOT_RUNNING = Set.of("stopped", "killed", "crashed", "restarting");
-
     /// @param stations with all streams
     /// @param fresh whether the brokers have responded within the last few seconds
     static Health of(List<ClusterView.Node> nodes, List<Group> groups, List<StationFigures> stations, boolean fresh) {
@@ -35,7 +34,8 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
                         .map(group ->
                                 group.memberList().stream().map(Member::node).toList())
                         .toList());
-        if (!nodes.isEmpty() && nodes.stream().allMatch(node -> NOT_RUNNING.contains(node.state()))) {
+        if (!nodes.isEmpty()
+                && nodes.stream().allMatch(node -> NodeStatus.of(node.state()).isDown())) {
             return silence(
                     "down",
                     "No node is running. Nothing can be published or consumed until nodes are started."
@@ -64,7 +64,7 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
                         nodes.stream()
                                 .filter(node ->
                                         node.state().equals("crashed") || RecoveryAdvice.isStartFailure(node.reason()))
-                                .map(Assessment::cause),
+                                .map(RecoveryAdvice::describe),
                         advice.lostDiskRemedy().stream())
                 .map(sentence -> " " + sentence)
                 .collect(Collectors.joining());
@@ -89,6 +89,13 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
                         new Trouble(trouble.kind(), readable, trouble.more() + hidden, trouble.nodes()));
     }
 
+    /// This health with a problem that is not one of the nodes.
+    Health degradedBy(String problem) {
+        return state.equals("healthy")
+                ? new Health("degraded", problem + " " + sentence, null)
+                : new Health(state, sentence + " " + problem, trouble);
+    }
+
     private static Health silence(String state, String sentence) {
         return new Health(state, sentence, Trouble.of(TroubleKind.SILENCE, List.of(), List.of()));
     }
@@ -97,9 +104,9 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
             List<ClusterView.Node> nodes, List<Group> groups, List<StationFigures> stations, RecoveryAdvice advice) {
 
         Health health() {
-            return withoutQuorum(this::isRunning)
+            return withoutQuorum(Quorum.State.CATCHING_UP)
                     .or(this::withoutLeader)
-                    .or(() -> withoutQuorum(this::isInSync))
+                    .or(() -> withoutQuorum(Quorum.State.IN_SYNC))
                     .or(this::withoutDiskSpace)
                     .or(() -> withDegradedNode(node -> has(node, NodeHealth.Finding.MEMORY_FULL)))
                     .or(this::withoutRedundancy)
@@ -107,10 +114,13 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
                     .orElse(new Health("healthy", "All nodes are up, and all replicas are in sync.", null));
         }
 
-        /// @param counts which members count for the quorum
-        private Optional<Health> withoutQuorum(Predicate<Member> counts) {
-            List<Group> halted = groups(group -> !hasMajority(group, counts, 0));
-            List<Integer> missing = nodesOf(halted, counts.negate());
+        /// @param required the state in which a majority must be
+        private Optional<Health> withoutQuorum(Quorum.State required) {
+            List<Group> halted = groups(group -> !group.memberList().isEmpty()
+                    && !Quorum.of(group.memberList(), Member::node, this::vote)
+                            .state()
+                            .isAtLeast(required));
+            List<Integer> missing = nodesOf(halted, member -> !vote(member).isAtLeast(required));
             if (!stationsOn(halted).isEmpty()) {
                 Trouble trouble = Trouble.of(TroubleKind.HALTED, stationsOn(halted), missing);
                 List<Group> used = halted.stream()
@@ -158,7 +168,7 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
 
         /// Replicas stay in sync during a brief transfer of leadership, which is routine.
         private boolean lacksLeader(Group group) {
-            int inSync = group.count(member -> member.inSync() != null && isInSync(member));
+            int inSync = group.count(member -> member.inSync() != null && vote(member) == Quorum.State.IN_SYNC);
             return group.leader() == 0 && inSync < group.memberList().size();
         }
 
@@ -201,7 +211,11 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
                 return Optional.empty();
             }
             List<Group> atRisk = replicated.stream()
-                    .filter(group -> !hasMajority(group, intact, 1))
+                    .filter(group -> !Quorum.of(
+                                    group.memberList(),
+                                    Member::node,
+                                    member -> intact.test(member) ? Quorum.State.IN_SYNC : Quorum.State.NOT_VOTING)
+                            .toleratesFailure())
                     .toList();
             TroubleKind kind = affected.equals(down) ? TroubleKind.AWAY : TroubleKind.REPLICAS;
             Trouble trouble = Trouble.of(kind, stationsOn(atRisk), affected);
@@ -227,8 +241,9 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
             return nodes.stream()
                     .filter(node -> node.state().equals("degraded") && which.test(node))
                     .findFirst()
-                    .flatMap(
-                            node -> degraded(Trouble.of(TroubleKind.NODE, List.of(), List.of(node.id())), cause(node)));
+                    .flatMap(node -> degraded(
+                            Trouble.of(TroubleKind.NODE, List.of(), List.of(node.id())),
+                            RecoveryAdvice.describe(node)));
         }
 
         private static Optional<Health> degraded(Trouble trouble, String sentence) {
@@ -237,23 +252,7 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
 
         /// One sentence for each node.
         private String causes(List<Integer> ids) {
-            return ids.stream().map(id -> cause(node(id))).collect(Collectors.joining(" "));
-        }
-
-        private static String cause(ClusterView.Node node) {
-            String name = "Node " + node.id();
-            String reason = RecoveryAdvice.cause(node.reason());
-            if (RecoveryAdvice.isStartFailure(node.reason())) {
-                return name + " cannot start: " + reason + ".";
-            }
-            return switch (node.state()) {
-                case "healthy" -> name + " is not in sync.";
-                case "degraded" -> name + " is degraded: " + reason + ".";
-                case "starting" -> name + " is starting.";
-                case "unknown", "unreachable" -> name + " is not responding.";
-                case "stopped", "killed", "restarting" -> name + " is down.";
-                default -> name + " is down: " + reason + ".";
-            };
+            return ids.stream().map(id -> RecoveryAdvice.describe(node(id))).collect(Collectors.joining(" "));
         }
 
         private static String names(Trouble trouble) {
@@ -273,8 +272,7 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
         private boolean serves(int id) {
             return nodes.stream()
                     .filter(node -> node.id() == id)
-                    .allMatch(node ->
-                            node.state().equals("healthy") || node.state().equals("degraded"));
+                    .allMatch(node -> NodeStatus.of(node.state()).isServing());
         }
 
         private static boolean has(ClusterView.Node node, String problem) {
@@ -282,14 +280,8 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
             return health != null && health.has(problem);
         }
 
-        private boolean isRunning(Member member) {
-            return member.isUp()
-                    && serves(member.node())
-                    && !member.replicaState().equals(NodeHealth.Replica.STOPPED);
-        }
-
-        private boolean isInSync(Member member) {
-            return member.isInSync() && serves(member.node());
+        private Quorum.State vote(Member member) {
+            return serves(member.node()) ? member.vote() : Quorum.State.NOT_VOTING;
         }
 
         private List<Integer> nodesOf(List<Group> some, Predicate<Member> which) {
@@ -310,12 +302,6 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
                             .anyMatch(partition -> ids.contains(partition.group())))
                     .map(StationFigures::name)
                     .toList();
-        }
-
-        /// @param losing how many of the members that count may fail
-        private static boolean hasMajority(Group group, Predicate<Member> counts, int losing) {
-            int size = group.memberList().size();
-            return size == 0 || 2 * (group.count(counts) - losing) > size;
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.cluster;
 
 import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.NodeStatus;
 import dev.stationmaster.gateway.contract.ProtocolAddresses;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.gateway.watch.ClusterReply;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The state of each node, from its own assessment and, where there is a supervisor, the state of its process.
 final class Nodes {
-    private static final double DISK_FREE_WARN = 0.05;
 
     private record State(String name, String reason) {}
 
@@ -137,21 +137,12 @@ final class Nodes {
         }
         return cluster.problem(node)
                 .map(reason -> new State("degraded", reason))
-                .orElseGet(() -> byFreeSpace(node));
+                .orElse(new State("healthy", ""));
     }
 
     /// A supervisor of an earlier release calls a running node with a full disk degraded.
     private static boolean isRunning(SupervisorStatus.Node process) {
-        return process.state().equals("healthy") || process.state().equals("degraded");
-    }
-
-    private static State byFreeSpace(ClusterReply.Node node) {
-        Long free = node.diskFreeBytes();
-        Long used = node.diskBytes();
-        if (free != null && used != null && free < (free + used) * DISK_FREE_WARN) {
-            return new State("degraded", "its disk is almost full: " + free / (1 << 20) + " MiB left");
-        }
-        return new State("healthy", "");
+        return NodeStatus.of(process.state()).isServing();
     }
 
     private static String reason(SupervisorStatus.Node process) {

@@ -1,9 +1,10 @@
 package dev.stationmaster.gateway.cluster;
 
 import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.NodeStatus;
+import dev.stationmaster.gateway.contract.Quorum;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -27,8 +28,6 @@ public final class RecoveryAdvice {
     /// The commands of [Step#RECOVER]. They change no data until `--yes` is added.
     public static final List<List<String>> RECOVER_COMMANDS = List.of(List.of("down"), List.of("recover"));
 
-    private static final Set<String> DOWN = Set.of("stopped", "killed", "crashed", "restarting");
-    private static final Set<String> SERVING = Set.of("healthy", "degraded");
     private static final Pattern START_FAILURE = Pattern.compile("^node-\\d+ failed to start: ");
     private static final Pattern NEXT_RESTART = Pattern.compile("; restarting in \\d+ s$");
 
@@ -82,10 +81,27 @@ public final class RecoveryAdvice {
         return NEXT_RESTART.matcher(cause).replaceFirst("").replaceFirst("\\.$", "");
     }
 
+    /// A sentence about a node that is down, degraded or not in sync.
+    public static String describe(ClusterView.Node node) {
+        String name = "Node " + node.id();
+        String reason = cause(node.reason());
+        if (isStartFailure(node.reason())) {
+            return name + " cannot start: " + reason + ".";
+        }
+        return switch (node.state()) {
+            case "healthy" -> name + " is not in sync.";
+            case "degraded" -> name + " is degraded: " + reason + ".";
+            case "starting" -> name + " is starting.";
+            case "unknown", "unreachable" -> name + " is not responding.";
+            case "stopped", "killed", "restarting" -> name + " is down.";
+            default -> name + " is down: " + reason + ".";
+        };
+    }
+
     /// The nodes that need this step, in ascending order.
     public List<Integer> nodes(Step step) {
         return nodes.stream()
-                .filter(node -> DOWN.contains(node.state()) && step(node) == step)
+                .filter(node -> NodeStatus.of(node.state()).isDown() && step(node) == step)
                 .map(NodeState::id)
                 .toList();
     }
@@ -123,8 +139,9 @@ public final class RecoveryAdvice {
         if (!haveQuorum(intact, node.id())) {
             return Step.RECOVER;
         }
-        List<NodeState> serving =
-                intact.stream().filter(other -> SERVING.contains(other.state())).toList();
+        List<NodeState> serving = intact.stream()
+                .filter(other -> NodeStatus.of(other.state()).isServing())
+                .toList();
         return haveQuorum(serving, node.id()) ? Step.REPLACE : Step.REPLACE_AFTER_QUORUM;
     }
 
@@ -132,9 +149,12 @@ public final class RecoveryAdvice {
     private boolean haveQuorum(List<NodeState> voters, int member) {
         return groups.stream()
                 .filter(members -> members.contains(member))
-                .allMatch(members -> voters.stream()
-                                .filter(voter -> members.contains(voter.id()))
-                                .count()
-                        > members.size() / 2);
+                .allMatch(members -> Quorum.of(
+                                members,
+                                id -> id,
+                                id -> voters.stream().anyMatch(voter -> voter.id() == id)
+                                        ? Quorum.State.IN_SYNC
+                                        : Quorum.State.NOT_VOTING)
+                        .isInSync());
     }
 }

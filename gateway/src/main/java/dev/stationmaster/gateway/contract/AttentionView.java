@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.contract;
 
+import dev.stationmaster.engine.contract.DataLoss;
 import dev.stationmaster.engine.contract.ExchangeGraph;
 import dev.stationmaster.engine.contract.StationsReply;
 import java.util.List;
@@ -8,18 +9,37 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// `GET /api/console/attention`: the problems that need attention, the worst first. The health of the nodes is in
-/// [ClusterView].
+/// `GET /api/console/attention`: the problems that need attention, the worst first.
 ///
 /// @param items the first few of each kind
 /// @param more by kind, how many further items the limit cut off
 /// @param unchecked the checks that could not be completed, such as [#CHECK_GROUPS]; unless this is empty, an empty
 ///     list of items does not mean that there are no problems
-public record AttentionView(List<Item> items, Map<String, Integer> more, List<String> unchecked) {
+/// @param expected the marks that keep problems off the list
+public record AttentionView(
+        List<Item> items, Map<String, Integer> more, List<String> unchecked, List<Expected> expected) {
+    /// No replica has an intact copy of `count` messages.
+    public static final String LOST_MESSAGES = DataLoss.LOST_MESSAGES;
+
+    /// `count` partitions or streams were lost with a disk, and restarted empty.
+    public static final String RECREATED_STREAMS = DataLoss.RECREATED_STREAMS;
+
+    /// A replica differed from the others and was replaced, and its files are still kept.
+    public static final String DIVERGED_REPLICA = "diverged-replica";
+
+    /// `count` Raft groups have no quorum.
+    public static final String QUORUM_LOST = "quorum-lost";
+
+    public static final String NODE_DOWN = "node-down";
+    public static final String NODE_DEGRADED = "node-degraded";
+
+    /// PostgreSQL is unavailable, or has the schema of another release.
+    public static final String DATABASE = "database";
+
     /// Retention is about to remove `count` messages that a group has not read.
     public static final String EXPIRING_BACKLOG = "expiring-backlog";
 
-    /// A group lost `count` unread messages, some of them recently.
+    /// A group lost `count` unread messages, and not all of them on request.
     public static final String REMOVED_UNREAD = "removed-unread";
 
     /// A schema rejected `count` messages, the latest within the last minutes.
@@ -66,6 +86,8 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
                     CHECK_REPLICAS,
                     CHECK_EXCHANGES));
 
+    private static final Set<String> LOSS_KINDS =
+            Set.of(LOST_MESSAGES, RECREATED_STREAMS, DIVERGED_REPLICA, REMOVED_UNREAD);
     private static final Set<String> GROUP_KINDS = Set.of(EXPIRING_BACKLOG, REMOVED_UNREAD, STUCK_GROUP, LAGGING_GROUP);
 
     /// One problem. Strings and lists that do not apply to its kind are empty.
@@ -74,14 +96,14 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
     /// @param severity [#CRITICAL], [#WARNING] or [#INFO]
     /// @param text the problem in English
     /// @param count as its kind describes
-    /// @param latestMillis when it last occurred, since 1970; null for a group, whose problem is a state
+    /// @param latestMillis when it last occurred, since 1970; null if the problem is a state
     /// @param dismissible whether the caller may hide it until it occurs again
     /// @param diagnosis of the group
     /// @param client the producer of the latest rejected message, or the address of the latest refused client
     /// @param user of the latest refused client, if that user exists
     /// @param reason of the latest dead letter or refusal, shortened
-    /// @param stations the first few of those with one replica
-    /// @param nodes that hold those stations
+    /// @param stations the first few of those with one replica or a loss
+    /// @param nodes that the problem is about, or that hold those stations
     /// @param exchange that dropped messages; null for the other kinds
     public record Item(
             String kind,
@@ -99,11 +121,73 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
             String reason,
             List<String> stations,
             List<Integer> nodes,
-            @Nullable DroppingExchange exchange) {
+            @Nullable DroppingExchange exchange,
+            Details details) {
 
         public Item {
             stations = List.copyOf(stations);
             nodes = List.copyOf(nodes);
+            // A gateway of an earlier release omits it.
+            details = Objects.requireNonNullElse(details, Details.of(station, group, exchange));
+        }
+
+        /// Without `details`.
+        public Item(
+                String kind,
+                String severity,
+                String text,
+                long count,
+                @Nullable Long latestMillis,
+                boolean dismissible,
+                String station,
+                String group,
+                @Nullable Diagnosis diagnosis,
+                String schema,
+                String client,
+                String user,
+                String reason,
+                List<String> stations,
+                List<Integer> nodes,
+                @Nullable DroppingExchange exchange) {
+            this(
+                    kind,
+                    severity,
+                    text,
+                    count,
+                    latestMillis,
+                    dismissible,
+                    station,
+                    group,
+                    diagnosis,
+                    schema,
+                    client,
+                    user,
+                    reason,
+                    stations,
+                    nodes,
+                    exchange,
+                    Details.of(station, group, exchange));
+        }
+
+        public Item withDetails(Details next) {
+            return new Item(
+                    kind,
+                    severity,
+                    text,
+                    count,
+                    latestMillis,
+                    dismissible,
+                    station,
+                    group,
+                    diagnosis,
+                    schema,
+                    client,
+                    user,
+                    reason,
+                    stations,
+                    nodes,
+                    exchange,
+                    next);
         }
 
         /// Without an exchange.
@@ -164,6 +248,10 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
             private List<String> stations = List.of();
             private List<Integer> nodes = List.of();
             private @Nullable DroppingExchange exchange;
+            private @Nullable String subject;
+            private @Nullable Long sinceMillis;
+            private String remedy = "";
+            private List<String> command = List.of();
 
             private Builder(String kind, String severity, String text) {
                 this.kind = kind;
@@ -236,7 +324,27 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
                 return this;
             }
 
+            /// The default names the exchange, the group or the station.
+            public Builder subject(String value) {
+                subject = value;
+                return this;
+            }
+
+            /// @param value 0 if it is not recorded
+            public Builder sinceMillis(long value) {
+                sinceMillis = value == 0 ? null : (Long) value;
+                return this;
+            }
+
+            public Builder remedy(String sentence, String... arguments) {
+                remedy = sentence;
+                command = List.of(arguments);
+                return this;
+            }
+
             public Item build() {
+                String named =
+                        subject == null ? Details.of(station, group, exchange).subject() : subject;
                 return new Item(
                         kind,
                         severity,
@@ -253,8 +361,59 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
                         reason,
                         stations,
                         nodes,
-                        exchange);
+                        exchange,
+                        new Details("", named, sinceMillis, remedy, command, false));
             }
+        }
+    }
+
+    /// What every kind of item has.
+    ///
+    /// @param check that found it, as in `unchecked`
+    /// @param subject what it is about, such as `orders/billing` or `node-3`; `""` for the whole cluster
+    /// @param sinceMillis when it began, since 1970; null if that is not recorded
+    /// @param remedy what to do, in English
+    /// @param command the arguments of a `stationmaster` command that helps; may be empty
+    /// @param expectable whether the caller may mark it as expected
+    public record Details(
+            String check,
+            String subject,
+            @Nullable Long sinceMillis,
+            String remedy,
+            List<String> command,
+            boolean expectable) {
+        public Details {
+            command = List.copyOf(command);
+        }
+
+        private static Details of(String station, String group, @Nullable DroppingExchange exchange) {
+            String subject = exchange == null ? subjectOf(station, group) : exchange.vhost() + ":" + exchange.name();
+            return new Details("", subject, null, "", List.of(), false);
+        }
+    }
+
+    /// Keeps one kind of problem of one subject off the list and out of notifications, until the mark is removed.
+    ///
+    /// @param kind of an item, or [#ANY_KIND]
+    /// @param subject as in [Details]
+    /// @param station of the item; `""` if it has none
+    public record Expected(String kind, String subject, String station) {
+        /// Every problem of `station` and of its groups.
+        public static final String ANY_KIND = "any";
+
+        public Expected {
+            kind = Objects.requireNonNullElse(kind, "");
+            station = Objects.requireNonNullElse(station, "");
+            subject = Objects.requireNonNullElse(subject, station);
+        }
+
+        public static Expected of(Item item) {
+            return new Expected(item.kind(), item.details().subject(), item.station());
+        }
+
+        public boolean covers(String itemKind, String itemSubject, String itemStation) {
+            return station.equals(itemStation)
+                    && (kind.equals(ANY_KIND) || (kind.equals(itemKind) && subject.equals(itemSubject)));
         }
     }
 
@@ -271,11 +430,17 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
     /// @param station of the item; null or `""` if it has none
     /// @param vhost of the item's exchange; null for `/`
     /// @param exchange of the item; null or `""` for the default exchange, or if it has none
+    /// @param subject as in [Details]; null for all items that the other fields select
     public record Dismissal(
             String kind,
             @Nullable String station,
             @Nullable String vhost,
-            @Nullable String exchange) {
+            @Nullable String exchange,
+            @Nullable String subject) {
+        public Dismissal(String kind, @Nullable String station, @Nullable String vhost, @Nullable String exchange) {
+            this(kind, station, vhost, exchange, null);
+        }
+
         public Dismissal(String kind, @Nullable String station) {
             this(kind, station, null, null);
         }
@@ -283,11 +448,19 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
         public static Dismissal of(Item item) {
             DroppingExchange dropping = item.exchange();
             return dropping == null
-                    ? new Dismissal(item.kind(), item.station())
+                    ? new Dismissal(
+                            item.kind(),
+                            item.station(),
+                            null,
+                            null,
+                            item.details().subject())
                     : new Dismissal(item.kind(), item.station(), dropping.vhost(), dropping.name());
         }
 
         public boolean matches(Item item) {
+            if (subject != null) {
+                return item.kind().equals(kind) && item.details().subject().equals(subject);
+            }
             DroppingExchange dropping = item.exchange();
             String name = exchange == null || exchange.equals(ExchangeGraph.DEFAULT_EXCHANGE) ? "" : exchange;
             return item.kind().equals(kind)
@@ -303,6 +476,31 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
         items = List.copyOf(items);
         more = Map.copyOf(more);
         unchecked = List.copyOf(unchecked);
+        // A gateway of an earlier release omits it.
+        expected = List.copyOf(Objects.requireNonNullElse(expected, List.of()));
+    }
+
+    /// Without marks.
+    public AttentionView(List<Item> items, Map<String, Integer> more, List<String> unchecked) {
+        this(items, more, unchecked, List.of());
+    }
+
+    /// The subject of a station's or a group's problem.
+    ///
+    /// @param group `""` for the station
+    public static String subjectOf(String station, String group) {
+        return group.isEmpty() ? station : station + "/" + group;
+    }
+
+    /// Whether the items of this kind report lost messages, and stay until a user acts on them.
+    public static boolean isLoss(String kind) {
+        return LOSS_KINDS.contains(kind);
+    }
+
+    /// Whether nothing but items of severity [#INFO] is listed, and every check was completed.
+    public boolean hasNoAlarm() {
+        return unchecked.isEmpty()
+                && items.stream().allMatch(item -> item.severity().equals(INFO));
     }
 
     /// Whether the items of this kind are consumer groups.
@@ -315,9 +513,13 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
         return items.size() + more.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /// The number of consumer groups among them. A group has at most one item.
+    /// The number of consumer groups among them. A group that is cut off counts once for each of its items.
     public int groupCount() {
-        long listed = items.stream().filter(item -> isAboutGroups(item.kind())).count();
+        long listed = items.stream()
+                .filter(item -> isAboutGroups(item.kind()))
+                .map(item -> item.details().subject())
+                .distinct()
+                .count();
         return (int) listed
                 + GROUP_KINDS.stream()
                         .mapToInt(kind -> more.getOrDefault(kind, 0))

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param sync `always` or `interval`
 /// @param state `healthy`, `degraded`, `down` (no node runs) or `unknown` (no current reading)
 /// @param sentence the state in words, with what to do when it is not healthy
-/// @param trouble what the sentence says, for who speaks another language; null when healthy
+/// @param trouble what the sentence says, for who speaks another language; null when the nodes are healthy
 /// @param events the newest 200 that are about no station, newest first
 /// @param ageMillis how old the figures are; a value that could not be refreshed is old, never guessed
 /// @param missing numbers of nodes that did not answer

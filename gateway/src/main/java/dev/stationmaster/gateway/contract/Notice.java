@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///     `unread-expiring` or `unread-removed`
 /// @param reason the newest one, in full
 /// @param link where more is to be seen, if the target has the address of a dashboard
+/// @param problem the item of [AttentionView] that began or ended; null for the notices that count or measure
 public record Notice(
         NoticeKind kind,
         String text,
@@ -23,13 +24,33 @@ public record Notice(
         @Nullable Long count,
         @Nullable String cause,
         @Nullable String reason,
-        @Nullable String link) {
+        @Nullable String link,
+        @Nullable Problem problem) {
+
+    /// As in [AttentionView.Item].
+    public record Problem(String kind, String subject) {}
+
+    /// Without `problem`.
+    public Notice(
+            NoticeKind kind,
+            String text,
+            boolean over,
+            long atMillis,
+            @Nullable String station,
+            @Nullable String group,
+            @Nullable Integer node,
+            @Nullable Long count,
+            @Nullable String cause,
+            @Nullable String reason,
+            @Nullable String link) {
+        this(kind, text, over, atMillis, station, group, node, count, cause, reason, link, null);
+    }
 
     public Notice withLink(String address) {
-        return new Notice(kind, text, over, atMillis, station, group, node, count, cause, reason, address);
+        return new Notice(kind, text, over, atMillis, station, group, node, count, cause, reason, address, problem);
     }
 
     public Notice withText(String sentence) {
-        return new Notice(kind, sentence, over, atMillis, station, group, node, count, cause, reason, link);
+        return new Notice(kind, sentence, over, atMillis, station, group, node, count, cause, reason, link, problem);
     }
 }

@@ -14,7 +14,7 @@ public enum NoticeKind {
     LAG("lag"),
     /// Messages that a consumer group has not read are about to be removed, or have been.
     UNREAD("unread"),
-    /// A node is down or degraded, and has recovered; also, messages were lost.
+    /// A node is down or degraded, and has recovered; also every problem that no other kind covers, such as a loss.
     NODES("nodes"),
     /// Some partitions have no quorum of in-sync replicas, and have one again.
     MAJORITY("majority"),

@@ -148,6 +148,11 @@ public record SupervisorStatus(
 
     /// This status with what the processes report about themselves.
     public SupervisorStatus assessed(String health, List<Node> nodes, Service gateway) {
+        return assessed(health, nodes, gateway, postgres);
+    }
+
+    /// The same with the state of the database.
+    public SupervisorStatus assessed(String health, List<Node> nodes, Service gateway, Service postgres) {
         return new SupervisorStatus(
                 ok,
                 running,

@@ -4,6 +4,7 @@ import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.metadata.Release;
 import io.micrometer.core.instrument.Tags;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The database, the nodes and their Raft groups as metrics. Unknown values are omitted; only `memphis_node_up` and the
@@ -30,6 +31,7 @@ final class ClusterMetrics {
                     Tags.of("monitor", monitor.monitor()),
                     monitor.isUp() ? 1 : 0);
         }
+        problems();
         Picture picture = reading.picture();
         picture.cluster().ifPresent(cluster -> {
             new HealthMetrics(cluster, out).collect();
@@ -51,6 +53,20 @@ final class ClusterMetrics {
                     1);
             cluster.nodeList().forEach(this::node);
         });
+    }
+
+    private void problems() {
+        reading.problems().stream()
+                .flatMap(view -> view.items().stream())
+                .collect(Collectors.groupingBy(
+                        item -> Tags.of("kind", item.kind(), "severity", item.severity()), Collectors.counting()))
+                .forEach((labels, count) ->
+                        out.gauge("memphis_problems", "Problems that need attention", labels, count));
+        out.gauge(
+                "memphis_problems_checked",
+                "Whether every check for problems was completed",
+                Tags.empty(),
+                reading.problems().filter(view -> view.unchecked().isEmpty()).isPresent() ? 1 : 0);
     }
 
     private void node(ClusterReply.Node node) {

@@ -1,8 +1,13 @@
 package dev.stationmaster.gateway.export;
 
+import dev.stationmaster.gateway.attention.AttentionList;
+import dev.stationmaster.gateway.contract.AttentionView;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.Watch;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -12,9 +17,12 @@ final class ClusterReader {
     private static final Executor THREADS =
             task -> Thread.ofVirtual().name("monitor scrape").start(task);
 
+    private static final Duration PROBLEMS_TIMEOUT = Duration.ofSeconds(3);
+
     private final Watch watch;
     private final DatabaseProbe database;
     private final Supplier<List<String>> monitors;
+    private volatile Optional<SharedQuery<AttentionView>> problems = Optional.empty();
 
     /// @param monitors `host:port` of every node's monitoring port
     ClusterReader(Watch watch, DatabaseProbe database, Supplier<List<String>> monitors) {
@@ -23,9 +31,14 @@ final class ClusterReader {
         this.monitors = monitors;
     }
 
+    void setProblemList(AttentionList list) {
+        problems = Optional.of(new SharedQuery<>(() -> list.view(Integer.MAX_VALUE, Rights.ROOT), PROBLEMS_TIMEOUT));
+    }
+
     /// Blocks.
     ClusterReading read() {
         CompletableFuture<DatabaseProbe.Reading> state = database.read();
+        Optional<CompletableFuture<Optional<AttentionView>>> listed = problems.map(SharedQuery::run);
         List<CompletableFuture<MonitorReading>> nodes = monitors.get().stream()
                 .map(monitor -> CompletableFuture.supplyAsync(() -> MonitorReading.read(monitor), THREADS))
                 .toList();
@@ -33,6 +46,7 @@ final class ClusterReader {
         return new ClusterReading(
                 picture,
                 state.join(),
-                nodes.stream().map(CompletableFuture::join).toList());
+                nodes.stream().map(CompletableFuture::join).toList(),
+                listed.flatMap(CompletableFuture::join));
     }
 }

@@ -1,11 +1,19 @@
 package dev.stationmaster.gateway.export;
 
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.StationFigures;
 import java.util.List;
+import java.util.Optional;
 
 /// Everything that one scrape is made from.
-record ClusterReading(Picture picture, DatabaseProbe.Reading database, List<MonitorReading> monitors) {
+///
+/// @param problems empty if the checks did not finish in time
+record ClusterReading(
+        Picture picture,
+        DatabaseProbe.Reading database,
+        List<MonitorReading> monitors,
+        Optional<AttentionView> problems) {
     static final String ACCOUNT = "$memphis";
 
     /// Longer than for nodes and groups, because the stations of a large cluster are polled only every few seconds.

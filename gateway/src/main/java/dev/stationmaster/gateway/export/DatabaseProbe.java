@@ -10,17 +10,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// Queries the database for a scrape. A database that hangs delays a scrape by the timeout only, and blocks at most
 /// one query of each kind. Thread-safe.
 final class DatabaseProbe {
-    private static final Executor THREADS =
-            task -> Thread.ofVirtual().name("database probe").start(task);
-
     /// @param schemaViolations how many of all dead letters a schema rejected
     record DeadLetterCounts(Map<String, Long> byStation, long schemaViolations) {
         long others() {
@@ -52,27 +46,5 @@ final class DatabaseProbe {
                 .thenCombine(
                         deadLetters.run(),
                         (state, counts) -> new Reading(state.orElse(null) instanceof MetadataStatus.Ready, counts));
-    }
-
-    /// A query whose callers share the execution in flight.
-    private static final class SharedQuery<T> {
-        private final Supplier<T> query;
-        private final Duration timeout;
-        private @Nullable CompletableFuture<T> inFlight;
-
-        SharedQuery(Supplier<T> query, Duration timeout) {
-            this.query = query;
-            this.timeout = timeout;
-        }
-
-        /// Empty if the query fails or times out.
-        synchronized CompletableFuture<Optional<T>> run() {
-            if (inFlight == null || inFlight.isDone()) {
-                inFlight = CompletableFuture.supplyAsync(query, THREADS);
-            }
-            return inFlight.thenApply(Optional::of)
-                    .exceptionally(_ -> Optional.empty())
-                    .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.export;
 
 import dev.stationmaster.engine.metrics.registry.MetricsRegistry;
+import dev.stationmaster.gateway.attention.AttentionList;
 import dev.stationmaster.gateway.http.Head;
 import dev.stationmaster.gateway.http.Request;
 import dev.stationmaster.gateway.http.Response;
@@ -50,6 +51,11 @@ public final class ExporterSite implements Site {
                 watch, new DatabaseProbe(metadata, own.databaseLatency(), clock, DATABASE_TIMEOUT), monitors);
         this.collector = new MetricsCollector(own.registry(), own.settings());
         own.registry().beforePush(() -> collector.updateMeters(reader.read()));
+    }
+
+    /// Sets the list that `memphis_problems` counts.
+    public void setProblemList(AttentionList list) {
+        reader.setProblemList(list);
     }
 
     @Override

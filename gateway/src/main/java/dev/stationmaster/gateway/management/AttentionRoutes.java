@@ -20,5 +20,13 @@ public final class AttentionRoutes {
             list.dismiss(request.body(), request.rights());
             return DoneView.OK;
         });
+        router.add(AttentionEndpoints.EXPECT, request -> {
+            list.expect(request.body(), request.rights());
+            return DoneView.OK;
+        });
+        router.add(AttentionEndpoints.REMOVE_MARK, request -> {
+            list.removeMark(request.body(), request.rights());
+            return DoneView.OK;
+        });
     }
 }

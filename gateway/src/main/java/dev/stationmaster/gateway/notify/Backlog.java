@@ -52,7 +52,11 @@ final class Backlog {
         String about = Notices.about(notice);
         Notice former = waiting.get(about);
         if (former != null && former.over() != notice.over()) {
-            waiting.remove(about);
+            if (Notices.isLoss(notice)) {
+                waiting.put(about, notice);
+            } else if (!Notices.isLoss(former)) {
+                waiting.remove(about);
+            }
             return;
         }
         boolean isTooMuch = former == null && waiting.size() >= WAITING_MAX;
@@ -79,13 +83,17 @@ final class Backlog {
         return Optional.empty();
     }
 
-    /// A notice that was taken out and did not arrive is the next one again, with what came meanwhile.
+    /// A notice that was taken out and did not arrive is the next one again, with what came meanwhile. A loss
+    /// goes last: it is never dropped, and would hold up the others if the receiver rejected only this one.
     void giveBack(Notice notice) {
         told.remove(cause(notice));
         List<Notice> others = List.copyOf(waiting.values());
         waiting.clear();
         waiting.put(Notices.about(notice), notice);
         others.forEach(this::add);
+        if (Notices.isLoss(notice)) {
+            waiting.putLast(Notices.about(notice), waiting.getOrDefault(Notices.about(notice), notice));
+        }
     }
 
     /// A clock that was set back holds up nothing.
@@ -101,11 +109,13 @@ final class Backlog {
         return waiting.size();
     }
 
+    /// Drops all notices but those of losses.
+    ///
     /// @return how many notices nobody will get
     int clear() {
         int size = waiting.size();
-        waiting.clear();
-        return size;
+        waiting.values().removeIf(notice -> !Notices.isLoss(notice));
+        return size - waiting.size();
     }
 
     /// @param onItsWay one that was taken out and has not arrived yet

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,8 @@ final class Lags {
         this.told = new TreeSet<>(told);
     }
 
-    static Look of(Picture picture) {
+    /// @param isExpected tests a station and a group
+    static Look of(Picture picture, BiPredicate<String, String> isExpected) {
         List<Reading> groups = new ArrayList<>();
         Set<String> silent = new HashSet<>();
         for (StationFigures station : picture.all()) {
@@ -62,7 +64,11 @@ final class Lags {
                 groups.add(new Reading(
                         station.name(),
                         group.name(),
-                        group.pausedMillis() == 0 && !group.isDelaying() ? (Long) group.lag() : null));
+                        group.pausedMillis() == 0
+                                        && !group.isDelaying()
+                                        && !isExpected.test(station.name(), group.name())
+                                ? (Long) group.lag()
+                                : null));
             }
         }
         return new Look(groups, silent);

@@ -1,5 +1,7 @@
 package dev.stationmaster.gateway.notify;
 
+import dev.stationmaster.gateway.contract.AttentionView;
+import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.contract.Notice;
 import dev.stationmaster.gateway.contract.NoticeKind;
@@ -98,11 +100,6 @@ final class Notices {
         return new Notice(NoticeKind.UNREAD, text, false, atMillis, station, group, null, null, cause, null, null);
     }
 
-    /// @param node null where it is about the whole cluster
-    static Notice ofCluster(NoticeKind kind, String text, boolean over, @Nullable Integer node, long atMillis) {
-        return new Notice(kind, text, over, atMillis, null, null, node, null, null, null, null);
-    }
-
     /// @param station null for several
     static Notice disconnections(@Nullable String station, String text, long atMillis) {
         return new Notice(
@@ -128,6 +125,11 @@ final class Notices {
     /// ends it.
     static String about(Notice notice) {
         // No name has a line break in it.
+        Notice.Problem problem = notice.problem();
+        if (problem != null) {
+            // A node that is down supersedes that it was degraded.
+            return problem.subject().isEmpty() ? problem.kind() : notice.kind().word() + "\n" + problem.subject();
+        }
         return switch (notice.kind()) {
             case DEAD_LETTERS, REFUSED -> notice.kind().word() + "\n" + notice.station() + "\n" + notice.cause();
             case LAG, DISCONNECTIONS -> notice.kind().word() + "\n" + notice.station() + "\n" + notice.group();
@@ -161,8 +163,24 @@ final class Notices {
         };
     }
 
+    /// Whether it reports that messages were lost. Such a notice is never dropped.
+    static boolean isLoss(Notice notice) {
+        Notice.Problem problem = notice.problem();
+        if (problem == null) {
+            return notice.kind() == NoticeKind.UNREAD
+                    && EventKind.UNREAD_REMOVED.word().equals(notice.cause());
+        }
+        return !notice.over()
+                && (AttentionView.isLoss(problem.kind()) || problem.kind().equals(AttentionView.DROPPED_MESSAGES));
+    }
+
     /// What stands for a notice where too many wait to be told one by one.
     static Notice ofMany(Notice notice) {
+        Notice.Problem problem = notice.problem();
+        if (problem != null && notice.kind() == NoticeKind.UNREAD) {
+            String text = "More exchanges have dropped messages; there are too many to list";
+            return unread(text, null, null, EventKind.UNREAD_REMOVED.word(), notice.atMillis());
+        }
         return switch (notice.kind()) {
             case DEAD_LETTERS, REFUSED ->
                 letters(
@@ -194,7 +212,7 @@ final class Notices {
                         notice.cause(),
                         notice.atMillis());
             case DISCONNECTIONS -> disconnections(null, "Clients disconnected from more stations", notice.atMillis());
-            // There are few nodes.
+            // There are few nodes, and the recorded losses are bounded.
             case NODES, MAJORITY, TEST -> notice;
         };
     }

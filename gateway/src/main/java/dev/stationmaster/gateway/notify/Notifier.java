@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.notify;
 
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.attention.AttentionList;
 import dev.stationmaster.gateway.auth.Seal;
 import dev.stationmaster.gateway.contract.Notice;
 import dev.stationmaster.gateway.contract.NoticeKind;
@@ -49,6 +50,7 @@ public final class Notifier implements AutoCloseable {
     private final Targets targets;
     private final Letters letters;
     private final Happenings happenings;
+    private final ProblemNotices problems;
     private final Disconnections disconnections;
     private final SlackIntegration slack;
     private final Supplier<Picture> pictures;
@@ -68,6 +70,8 @@ public final class Notifier implements AutoCloseable {
     private boolean isClosed;
     /// Until the settings were read, nothing is looked for: what is new then is told as soon as it is known whom.
     private volatile boolean isAdopted;
+
+    private volatile Optional<AttentionList> problemList = Optional.empty();
 
     /// @param seal for the addresses
     /// @param pictures the cluster now
@@ -96,6 +100,7 @@ public final class Notifier implements AutoCloseable {
         this.targets = new Targets(metadata.settings(), seal);
         this.letters = new Letters(metadata.deadLetters());
         this.happenings = new Happenings(events);
+        this.problems = new ProblemNotices(directory);
         this.disconnections = new Disconnections(metadata);
         this.slack = new SlackIntegration(metadata.settings(), seal, webhook, clock, this::adopt);
         this.pictures = pictures;
@@ -115,6 +120,11 @@ public final class Notifier implements AutoCloseable {
                 former.putAll(kept.outlets());
             }
         });
+    }
+
+    /// Sets the list whose problems are reported when they begin and end.
+    public void setProblemList(AttentionList list) {
+        problemList = Optional.of(list);
     }
 
     public Notifier start() {
@@ -170,6 +180,12 @@ public final class Notifier implements AutoCloseable {
         } else {
             disconnections.reset();
         }
+        // Without webhooks, the checks would keep an idle cluster polled at the full rate.
+        if (!outlets().isEmpty()) {
+            problemList.ifPresent(list ->
+                    trying("problems", () -> news.addAll(problems.poll(list, clock.getAsLong()))));
+            news.removeIf(problems::isExpected);
+        }
         if (!isPrimary.getAsBoolean()) {
             standby.keep(news, clock.getAsLong());
             tell(List.of(), Optional.empty());
@@ -182,7 +198,7 @@ public final class Notifier implements AutoCloseable {
         }
         Picture picture = pictures.get();
         boolean isFresh = picture.isKnown() && picture.ageMillis() >= 0 && picture.ageMillis() < FRESH_MILLIS;
-        tell(standby.drain(news), isFresh ? Optional.of(Lags.of(picture)) : Optional.empty());
+        tell(standby.drain(news), isFresh ? Optional.of(Lags.of(picture, problems::isLagExpected)) : Optional.empty());
     }
 
     private static void trying(String what, Runnable look) {
@@ -200,6 +216,7 @@ public final class Notifier implements AutoCloseable {
         letter = letters.position();
         event = happenings.position();
         keep();
+        problems.save();
     }
 
     private synchronized void keep() {

@@ -18,9 +18,8 @@ import org.slf4j.LoggerFactory;
 /// the address. Thread-safe.
 ///
 /// What does not arrive is tried again after 1, 2, 4 … s or the receiver's `Retry-After`, whichever is longer,
-/// together with what came meanwhile. After ten minutes without success all that waits is dropped, and the next notice
-/// is
-/// tried anew.
+/// together with what came meanwhile. After ten minutes without success all that waits is dropped, except for
+/// notices of losses, and the next notice is tried anew.
 final class Outlet implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Outlet.class);
     private static final long GIVE_UP_MILLIS = Duration.ofMinutes(10).toMillis();
@@ -189,11 +188,11 @@ final class Outlet implements AutoCloseable {
                 return;
             }
             long failing = clock.getAsLong() - failingSince;
-            if (failing < GIVE_UP_MILLIS) {
-                backlog.giveBack(notice);
+            backlog.giveBack(notice);
+            int lost = failing < GIVE_UP_MILLIS ? 0 : backlog.clear();
+            if (lost == 0) {
                 return;
             }
-            int lost = backlog.clear() + 1;
             log.warn(
                     "Dropped {} notifications for webhook {} after 10 minutes of failed attempts: {}",
                     lost,

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Tells what changed from picture to picture, also between the last one of a former gateway and the first of this one.
 /// Confined to the watch thread.
@@ -15,7 +16,7 @@ final class Changes {
     private final Events events;
     private final StateFile<Seen> file;
     private final Doubts doubts = new Doubts();
-    private Seen seen;
+    private volatile Seen seen;
 
     /// @param directory where it is kept what was seen
     Changes(Events events, Path directory) {
@@ -55,6 +56,16 @@ final class Changes {
             health = nodes.reported();
         }
         tell(found, new Seen(seen.lastEvent(), away, leads, stations, groups, health));
+    }
+
+    /// For any thread.
+    Outages outages() {
+        Seen now = seen;
+        Map<String, Long> withoutQuorum = now.leads().entrySet().stream()
+                .filter(lead -> !lead.getValue().majority())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, lead -> lead.getValue().lostSince()));
+        return new Outages(now.awaySince(), now.health().degradedSince(), withoutQuorum);
     }
 
     /// No node answered this time.

@@ -1,10 +1,13 @@
 package dev.stationmaster.gateway.watch;
 
+import dev.stationmaster.engine.contract.DataLoss;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.contract.ProtocolAddresses;
+import dev.stationmaster.gateway.contract.Quorum;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reply to `$SM.API.CLUSTER`. Figures of a node that did not answer are null.
@@ -15,7 +18,20 @@ public record ClusterReply(
         @Nullable String sync,
         @Nullable List<Node> nodes,
         @Nullable List<Group> groups,
-        @Nullable List<Integer> missing) {
+        @Nullable List<Integer> missing,
+        @Nullable List<DataLoss> losses) {
+
+    /// Without `losses`, which a node of an earlier release does not send.
+    public ClusterReply(
+            @Nullable String cluster,
+            int node,
+            int metaLeader,
+            @Nullable String sync,
+            @Nullable List<Node> nodes,
+            @Nullable List<Group> groups,
+            @Nullable List<Integer> missing) {
+        this(cluster, node, metaLeader, sync, nodes, groups, missing, null);
+    }
 
     /// @param health null if the node did not respond or runs an earlier release
     /// @param lostMessages the latest of each replica, oldest first
@@ -50,6 +66,8 @@ public record ClusterReply(
             @Nullable Long memoryRefusals,
             @Nullable ProtocolAddresses protocols,
             @Nullable List<Recreation> recreations) {
+
+        private static final double DISK_FREE_WARN = 0.05;
 
         /// A node that has recreated no streams.
         public Node(
@@ -127,8 +145,13 @@ public record ClusterReply(
             if (health != null && !health.problems().isEmpty()) {
                 return health.reason();
             }
-            return Boolean.TRUE.equals(diskFull)
-                    ? Optional.of("its disk is full, so it cannot store messages")
+            if (Boolean.TRUE.equals(diskFull)) {
+                return Optional.of("its disk is full, so it cannot store messages");
+            }
+            return diskFreeBytes != null
+                            && diskBytes != null
+                            && diskFreeBytes < (diskFreeBytes + diskBytes) * DISK_FREE_WARN
+                    ? Optional.of("its disk is almost full: " + diskFreeBytes / (1 << 20) + " MiB left")
                     : Optional.empty();
         }
     }
@@ -138,7 +161,7 @@ public record ClusterReply(
 
     /// The streams of a Raft group that were lost with a disk, and were created again empty.
     ///
-    /// @param atMillis when that was finished, since 1970; 0 while the node has not checked the group
+    /// @param atMillis when they were found, since 1970; 0 while the node has not checked the group
     /// @param count 0 if none was lost
     /// @param streams the first of their names
     public record Recreation(String group, long atMillis, int count, List<String> streams) {}
@@ -172,7 +195,11 @@ public record ClusterReply(
 
         /// Whether more than half of the replicas are in sync.
         public boolean hasQuorum() {
-            return 2 * count(Member::isInSync) > memberList().size();
+            return quorum().isInSync();
+        }
+
+        public Quorum quorum() {
+            return Quorum.of(memberList(), Member::node, Member::vote);
         }
 
         Group silent() {
@@ -204,6 +231,10 @@ public record ClusterReply(
         /// Whether it counts for the quorum.
         public boolean isInSync() {
             return isUp() && (inSync == null ? lag <= IN_SYNC_LAG_MAX : inSync);
+        }
+
+        public Quorum.State vote() {
+            return isUp() ? Quorum.State.of(isInSync(), replicaState()) : Quorum.State.NOT_VOTING;
         }
 
         /// Whether it is in sync and undamaged, so that the group could rely on it alone.
@@ -251,6 +282,22 @@ public record ClusterReply(
         return nodeList().stream()
                 .flatMap(node -> node.recreationList().stream())
                 .filter(recreation -> recreation.group().equals(group))
+                .toList();
+    }
+
+    /// With the recreations, which is all that a node of an earlier release reports. They may repeat a loss.
+    List<DataLoss> lossList() {
+        Stream<DataLoss> recreated = nodeList().stream()
+                .flatMap(one -> one.recreationList().stream()
+                        .filter(found -> found.count() > 0)
+                        .map(found -> new DataLoss(
+                                DataLoss.RECREATED_STREAMS,
+                                one.id(),
+                                found.group(),
+                                found.atMillis(),
+                                found.count(),
+                                found.streams())));
+        return Stream.concat(losses == null ? Stream.empty() : losses.stream(), recreated)
                 .toList();
     }
 

@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Map;
 
 /// Raft groups in words for people, who know stations and partitions only.
-final class PartitionNames {
+public final class PartitionNames {
     private static final String META = "meta";
 
     private final Map<String, List<String>> byGroup = new HashMap<>();
     private final Map<String, String> byStream = new HashMap<>();
+    private final Map<String, String> stationsByStream = new HashMap<>();
 
-    PartitionNames(List<StationFigures> stations) {
+    public PartitionNames(List<StationFigures> stations) {
         for (StationFigures station : stations) {
             List<StationsReply.Partition> partitions = station.facts().partitionList();
             for (StationsReply.Partition partition : partitions) {
@@ -22,6 +23,7 @@ final class PartitionNames {
                 byGroup.computeIfAbsent(partition.group(), _ -> new ArrayList<>())
                         .add(name);
                 byStream.put(partition.stream(), name);
+                stationsByStream.put(partition.stream(), station.name());
             }
         }
     }
@@ -31,15 +33,19 @@ final class PartitionNames {
         return byStream.getOrDefault(stream, stream);
     }
 
+    public String stationOf(String stream) {
+        return stationsByStream.getOrDefault(stream, StationsReply.STREAM + stream);
+    }
+
     /// With its kind, such as `station orders/2` or `bucket prices`.
-    String describeStream(String stream) {
+    public String describeStream(String stream) {
         String name = byStream.getOrDefault(stream, StationsReply.STREAM + stream);
         StoredKind kind = StoredKind.ofName(name);
         return kind.label() + " " + name.substring(kind.namePrefix().length());
     }
 
     /// Whether anything rests on the group.
-    boolean isUsed(String group) {
+    public boolean isUsed(String group) {
         return isMeta(group) || byGroup.containsKey(group);
     }
 

@@ -47,7 +47,7 @@ public final class QuorumTexts {
         }
         int inSync = group.count(ClusterReply.Member::isInSync);
         return inSync + " of %s " + size + " replicas " + (inSync == 1 ? "is" : "are") + " in sync, and a quorum needs "
-                + (size / 2 + 1);
+                + group.quorum().needed();
     }
 
     private String subject(List<String> groups) {

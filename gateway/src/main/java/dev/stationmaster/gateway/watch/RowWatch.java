@@ -70,6 +70,7 @@ public final class RowWatch implements AutoCloseable {
 
     private volatile Runnable onChange = () -> {};
     private volatile OptionalLong deadLetters = OptionalLong.empty();
+    private volatile long failingSinceMillis;
     private volatile ActiveClients active = ActiveClients.UNKNOWN;
 
     /// Dead letters that are not told yet, and when some were told last, by station and group.
@@ -99,9 +100,12 @@ public final class RowWatch implements AutoCloseable {
     private void run() {
         try {
             while (true) {
+                long startMillis = System.currentTimeMillis();
                 try {
-                    look(System.currentTimeMillis());
+                    look(startMillis);
+                    failingSinceMillis = 0;
                 } catch (MetadataException e) {
+                    failingSinceMillis = failingSinceMillis == 0 ? startMillis : failingSinceMillis;
                     deadLetters = OptionalLong.empty();
                     active = ActiveClients.UNKNOWN;
                     log.debug("The database is unreachable: {}", e.toString());
@@ -118,6 +122,11 @@ public final class RowWatch implements AutoCloseable {
     /// Dead letters at the last look; empty while the database is away. Any thread; never waits.
     public OptionalLong deadLetters() {
         return deadLetters;
+    }
+
+    /// When the first of the current run of failed polls began; 0 while they succeed. Any thread.
+    public long failingSinceMillis() {
+        return failingSinceMillis;
     }
 
     /// As of the last poll. Any thread; never waits.

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.watch;
 
+import dev.stationmaster.engine.contract.DataLoss;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.EventKind;
@@ -47,6 +48,7 @@ public final class Watch implements AutoCloseable {
     private final Recorder recorder;
     private final Changes changes;
     private final UnreadEvents unreadEvents;
+    private final KnownLosses losses;
     private final Trends trends = new Trends();
     private final Deque<Sample> samples = new ArrayDeque<>();
     private final Activity activity = new Activity(System::nanoTime);
@@ -84,6 +86,7 @@ public final class Watch implements AutoCloseable {
         this.recorder = new Recorder(history, deadLetters);
         this.changes = new Changes(events, directory);
         this.unreadEvents = new UnreadEvents(events, directory);
+        this.losses = new KnownLosses(directory);
         this.thread = Thread.ofVirtual().name("watch").unstarted(this::run);
     }
 
@@ -188,6 +191,15 @@ public final class Watch implements AutoCloseable {
         return picture.sample().atMillis() == 0
                 || System.nanoTime() - picture.sample().atNanos() > FRESH_NANOS
                 || picture.sample().isBeforeClockJump(System.nanoTime(), System.currentTimeMillis());
+    }
+
+    public Outages outages() {
+        return changes.outages();
+    }
+
+    /// All that nodes have reported, the latest first.
+    public List<DataLoss> losses() {
+        return losses.all();
     }
 
     public Trends trends() {
@@ -360,6 +372,7 @@ public final class Watch implements AutoCloseable {
         }
         samples.addLast(sample);
         trends.take(next);
+        sample.cluster().map(ClusterReply::lossList).ifPresent(losses::take);
         picture = next;
         changes.take(next);
         unreadEvents.take(next, trends);

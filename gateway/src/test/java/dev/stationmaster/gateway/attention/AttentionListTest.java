@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stationmaster.engine.contract.AmqpRequests;
+import dev.stationmaster.engine.contract.DeclaredQueue;
 import dev.stationmaster.engine.contract.ExchangeRequests;
 import dev.stationmaster.engine.contract.RejectionsReply;
 import dev.stationmaster.engine.contract.StationsReply;
@@ -20,6 +21,7 @@ import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.AttentionView.Dismissal;
+import dev.stationmaster.gateway.contract.AttentionView.Expected;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.Diagnosis;
@@ -32,7 +34,10 @@ import dev.stationmaster.gateway.contract.UnreadExpiry;
 import dev.stationmaster.gateway.contract.UnreadRemovals;
 import dev.stationmaster.gateway.contract.UserKind;
 import dev.stationmaster.gateway.watch.ClusterReply;
+import dev.stationmaster.gateway.watch.GroupFigures;
+import dev.stationmaster.gateway.watch.GroupStats;
 import dev.stationmaster.gateway.watch.Picture;
+import dev.stationmaster.gateway.watch.QueueDirectory;
 import dev.stationmaster.gateway.watch.Sample;
 import dev.stationmaster.gateway.watch.StationFigures;
 import dev.stationmaster.metadata.DeadLetter;
@@ -52,6 +57,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AttentionListTest {
     private static final Instant START = Instant.parse("2026-03-02T12:00:00Z");
@@ -64,6 +71,7 @@ class AttentionListTest {
     private final List<ClosedConnectionsView.Row> refused = new ArrayList<>();
     private final Map<String, Object> replies =
             new HashMap<>(Map.of(ExchangeRequests.DROPS, new ExchangeRequests.Drops(List.of(), List.of())));
+    private QueueDirectory queues = QueueDirectory.NONE;
     private Instant now = START;
     private int nodes = 3;
     private long sequence;
@@ -174,7 +182,62 @@ class AttentionListTest {
         assertThat(kinds()).contains(DEAD_LETTERS, SINGLE_REPLICA).doesNotContain(SCHEMA_REJECTIONS, REFUSED_CLIENTS);
 
         assertThatThrownBy(() -> list().dismiss(new Dismissal(STUCK_GROUP, "orders"), Rights.ROOT))
-                .hasMessageContaining("Invalid kind 'stuck-group' (expected one of: schema-rejections, ");
+                .hasMessageContaining("cannot be dismissed, because it is still going on");
+        assertThatThrownBy(() -> list().dismiss(new Dismissal("stuck", "orders"), Rights.ROOT))
+                .hasMessageContaining("Invalid kind 'stuck' (expected one of: expiring-backlog, ");
+    }
+
+    @Test
+    void anOldLossIsListedUntilItIsDismissedAndHidesNoOtherProblem() {
+        UnreadRemovals old = new UnreadRemovals(new RemovalCounts(1, 0, 0, 0, 0, 0, 0), now.toEpochMilli(), false);
+        group("orders", "billing", 40, Diagnosis.of(Kind.NO_MEMBER).withRemovals(old));
+        now = START.plus(Duration.ofDays(30));
+        assertThat(kinds()).containsExactly(REMOVED_UNREAD, STUCK_GROUP);
+        assertThat(list().view(3, Rights.ROOT).groupCount()).isOne();
+
+        group("orders", "audit", 0, Diagnosis.of(Kind.IDLE).withRemovals(old));
+        assertThatThrownBy(() -> list().dismiss(new Dismissal(REMOVED_UNREAD, "orders"), Rights.ROOT))
+                .hasMessageContaining("2 problems of kind 'removed-unread' match");
+        groups.removeLast();
+        list().dismiss(new Dismissal(REMOVED_UNREAD, "orders"), Rights.ROOT);
+        // Each dismissal deletes the outdated ones.
+        deadLetter("emails", "bounced");
+        list().dismiss(new Dismissal(DEAD_LETTERS, "emails"), Rights.ROOT);
+
+        assertThat(kinds()).containsExactly(STUCK_GROUP);
+    }
+
+    @Test
+    void aMarkCoversOneStationAndNeedsItsWritePermission() {
+        seedEveryKind();
+        Expected orders = new Expected(Expected.ANY_KIND, "orders", "orders");
+        assertThatThrownBy(() -> list().expect(orders, READS_ORDERS)).hasMessageContaining("ann is not allowed");
+
+        list().expect(new Expected(Expected.ANY_KIND, "payments", "payments"), Rights.ROOT);
+        // The station of a mark decides who may set it, so it must be the item's own.
+        list().expect(new Expected(STUCK_GROUP, "orders/billing", "clicks"), Rights.ROOT);
+
+        assertThat(kinds()).containsExactly(STUCK_GROUP, REFUSED_CLIENTS, DEAD_LETTERS, SINGLE_REPLICA);
+        assertThat(list().view(3, READS_ORDERS).expected()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, 0", "true, 1, 1", "false, 0, 1"})
+    void onlyAQueueThatHasNeverDeliveredIsParked(boolean isQueue, long deliveries, int items) {
+        station("failed", 3, "", "file");
+        GroupStats.Consumer consumer = Json.read(
+                Json.bytes(Map.of("name", "amqp", "deliveredConsumerSeq", deliveries)), GroupStats.Consumer.class);
+        GroupFigures amqp =
+                new GroupFigures("amqp", List.of(new GroupFigures.OnPartition(1, consumer, null, null, null)));
+        stations.replaceAll(
+                one -> new StationFigures(one.facts(), one.partitions(), List.of(amqp), null, null, null, null));
+        group("failed", "amqp", 34, Diagnosis.of(Kind.NO_MEMBER));
+        if (isQueue) {
+            queues = new QueueDirectory(
+                    "1", Map.of("failed", new DeclaredQueue("failed", "/", "failed", true, false, false, Map.of())));
+        }
+
+        assertThat(kinds()).hasSize(items);
     }
 
     @Test
@@ -358,7 +421,7 @@ class AttentionListTest {
         List<StationsReply.Station> facts =
                 stations.stream().map(StationFigures::facts).toList();
         return new Picture(
-                new Sample(0, 0, cluster, Optional.of(facts), Map.of(), Map.of(), List.of()),
+                new Sample(0, 0, cluster, Optional.of(facts), Map.of(), Map.of(), List.of(), queues),
                 cluster,
                 System.nanoTime() - pictureAge.toNanos(),
                 stations,

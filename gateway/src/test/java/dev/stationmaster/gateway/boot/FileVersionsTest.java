@@ -121,6 +121,8 @@ class FileVersionsTest {
                 "seen.json",
                 "rows.json",
                 "unread.json",
+                "losses.json",
+                "problems.json",
                 "notifications.json",
                 "events/0000000000000000001.jsonl",
                 "events/0000009000000000000.jsonl",

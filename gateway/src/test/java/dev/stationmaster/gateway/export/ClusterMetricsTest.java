@@ -94,6 +94,7 @@ class ClusterMetricsTest {
                 .scrape(new ClusterReading(
                         ExporterPage.picture(REPLY, age, List.of()),
                         new DatabaseProbe.Reading(true, Optional.empty()),
-                        List.of()));
+                        List.of(),
+                        Optional.empty()));
     }
 }

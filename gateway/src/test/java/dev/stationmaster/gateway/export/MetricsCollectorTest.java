@@ -55,7 +55,10 @@ class MetricsCollectorTest {
 
     private static ClusterReading reading(StationFigures... stations) {
         return new ClusterReading(
-                ExporterPage.picture(CLUSTER, ExporterPage.CURRENT, List.of(stations)), DATABASE, MONITORS);
+                ExporterPage.picture(CLUSTER, ExporterPage.CURRENT, List.of(stations)),
+                DATABASE,
+                MONITORS,
+                Optional.empty());
     }
 
     /// The values of the lines that contain all parts.
@@ -89,8 +92,8 @@ class MetricsCollectorTest {
         assertThat(values(before, "memphis_stream_total_messages", "$memphis_dls_schemaverse"))
                 .containsExactly(2.0);
 
-        assertThat(page.scrape(
-                        new ClusterReading(up.picture(), new DatabaseProbe.Reading(false, Optional.empty()), MONITORS)))
+        assertThat(page.scrape(new ClusterReading(
+                        up.picture(), new DatabaseProbe.Reading(false, Optional.empty()), MONITORS, Optional.empty())))
                 .contains("memphis_metadata_up 0.0")
                 .noneMatch(line -> line.contains("memphis_dls_"));
     }

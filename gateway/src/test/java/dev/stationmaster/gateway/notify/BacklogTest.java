@@ -21,8 +21,33 @@ class BacklogTest {
     }
 
     private static Notice node(int node, boolean isBack) {
-        return Notices.ofCluster(
-                NoticeKind.NODES, "Node " + node + (isBack ? " is back" : " is away"), isBack, node, NOW);
+        return problem("node-down", "Node " + node + (isBack ? " is back" : " is away"), isBack, node);
+    }
+
+    private static Notice problem(String kind, String text, boolean over, int node) {
+        Notice.Problem problem = new Notice.Problem(kind, kind.equals("node-down") ? "node-" + node : "r1-" + node);
+        return new Notice(NoticeKind.NODES, text, over, NOW, null, null, node, null, null, null, null, problem);
+    }
+
+    @Test
+    void aLossIsNeitherCanceledByItsEndNorDroppedWithTheOthers() {
+        backlog.add(problem("recreated-streams", "orders is empty", false, 3));
+        backlog.add(problem("recreated-streams", "Cleared", true, 3));
+        backlog.add(node(3, false));
+
+        assertThat(backlog.clear()).isOne();
+        assertThat(told(NOW, NOW + 5_000)).containsExactly(NOW + " orders is empty");
+    }
+
+    @Test
+    void aLossThatTheReceiverRejectsDoesNotHoldUpTheOthers() {
+        backlog.add(problem("recreated-streams", "orders is empty", false, 3));
+        backlog.add(node(3, false));
+
+        backlog.giveBack(backlog.take(NOW).orElseThrow());
+
+        assertThat(backlog.take(NOW + 1_000)).contains(node(3, false));
+        assertThat(backlog.size()).isOne();
     }
 
     /// What is told until `toMillis` by somebody who asks ten times a second.

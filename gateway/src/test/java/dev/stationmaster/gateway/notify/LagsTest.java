@@ -55,7 +55,9 @@ class LagsTest {
         Sample sample = new Sample(0, NOW, Optional.empty(), Optional.empty(), Map.of(), Map.of(), List.of());
         Picture picture = new Picture(sample, Optional.empty(), 0, List.of(station), List.of(), Map.of(), Map.of());
 
-        assertThat(Lags.of(picture).groups()).extracting(Lags.Reading::group).containsExactly("mqtt-awake");
+        assertThat(Lags.of(picture, (_, _) -> false).groups())
+                .extracting(Lags.Reading::group)
+                .containsExactly("mqtt-awake");
     }
 
     @Test

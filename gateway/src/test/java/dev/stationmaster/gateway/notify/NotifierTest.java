@@ -3,13 +3,18 @@ package dev.stationmaster.gateway.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.gateway.attention.AttentionCheck;
+import dev.stationmaster.gateway.attention.AttentionList;
+import dev.stationmaster.gateway.attention.Expectations;
 import dev.stationmaster.gateway.auth.Seal;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.contract.Notice;
 import dev.stationmaster.gateway.contract.NoticeKind;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.NotificationsView;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.events.Events;
 import dev.stationmaster.gateway.events.NewEvent;
 import dev.stationmaster.gateway.watch.Picture;
@@ -22,8 +27,10 @@ import dev.stationmaster.metadata.NewDeadLetter;
 import dev.stationmaster.metadata.Producer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,6 +59,7 @@ class NotifierTest {
 
     private final MetadataStores metadata = MetadataStores.inMemory();
     private final AtomicLong clock = new AtomicLong(NOON.toEpochMilli());
+    private final List<AttentionView.Item> listed = new ArrayList<>();
     private long sequence;
     private boolean isPrimary = true;
     private ChatServer chat;
@@ -63,7 +71,27 @@ class NotifierTest {
         chat = new ChatServer();
         events = Events.open(directory.resolve("events"), clock.get());
         notifier = open();
+        notifier.setProblemList(new AttentionList(
+                () -> NOTHING_SEEN, List.of(new ListedItems()), metadata.settings(), Clock.systemUTC()));
         notifier.look();
+    }
+
+    private final class ListedItems implements AttentionCheck {
+        @Override
+        public String name() {
+            return "listed";
+        }
+
+        @Override
+        public Result run(Picture picture, Rights rights) {
+            return new Result(listed, true);
+        }
+    }
+
+    private void list(String kind, String subject, String text) {
+        listed.add(AttentionView.Item.builder(kind, AttentionView.WARNING, text)
+                .subject(subject)
+                .build());
     }
 
     /// Its own thread is not started: the test looks.
@@ -150,9 +178,9 @@ class NotifierTest {
         letters(1, DeadLetter.Kind.SCHEMA, "amount must be number");
         look();
         awaitTexts("1 message rejected by the schema in orders: amount must be number");
-        events.tell(new NewEvent(1, EventKind.NODE_DOWN, "Node 3 does not answer", EventView.About.node(3)));
-        events.tell(new NewEvent(1, EventKind.STATION_CREATED, "Nobody needs that", EventView.About.CLUSTER));
-        events.tell(new NewEvent(1, EventKind.QUORUM_LOST, "orders: nothing is stored", EventView.About.CLUSTER));
+        list("node-down", "node-3", "Node 3 does not answer");
+        events.tell(new NewEvent(1, EventKind.NODE_DOWN, "The item is notified instead", EventView.About.node(3)));
+        list("quorum-lost", "", "orders: nothing is stored");
         clock.addAndGet(1_000);
         look();
         await().atMost(Duration.ofMinutes(1)).until(() -> chat.bodies.size() == 2);
@@ -167,10 +195,10 @@ class NotifierTest {
     void aStandbyGatewaySendsOnlyTheRecentNoticesWhenItTakesOver() {
         add("chat", chat.url("/"));
         isPrimary = false;
-        events.tell(new NewEvent(1, EventKind.NODE_DOWN, "Node 2 is down", EventView.About.node(2)));
+        list("node-down", "node-2", "Node 2 is down");
         look();
         clock.addAndGet(60_000);
-        events.tell(new NewEvent(1, EventKind.NODE_DOWN, "Node 3 is down", EventView.About.node(3)));
+        list("node-down", "node-3", "Node 3 is down");
         look();
 
         isPrimary = true;
@@ -182,10 +210,10 @@ class NotifierTest {
     @Test
     void degradedNodesAndLostMessagesAreNotified() {
         notifier.put(new NotificationRequest("chat", chat.url("/"), null, List.of("nodes"), null, null, null));
-        events.tell(new NewEvent(1, EventKind.NODE_DEGRADED, "Node 3 is degraded", EventView.About.node(3)));
+        list("node-degraded", "node-3", "Node 3 is degraded");
         look();
         awaitTexts("Node 3 is degraded");
-        events.tell(new NewEvent(1, EventKind.MESSAGES_LOST, "1 message is lost", EventView.About.raftGroup("r3-1")));
+        list("lost-messages", "r3-1", "1 message is lost");
         clock.addAndGet(1_000);
         look();
         awaitTexts("Node 3 is degraded", "1 message is lost");
@@ -253,6 +281,40 @@ class NotifierTest {
         await().atMost(Duration.ofMinutes(1)).until(() -> only().failure().isEmpty());
         assertThat(chat.notices().getLast().count()).isEqualTo(2);
         assertThat(only().workedMillis()).isEqualTo(clock.get());
+    }
+
+    @Test
+    void aLossIsDeliveredAfterAnOutageOfMoreThanTenMinutes() {
+        chat.status = 500;
+        add("chat", chat.url("/"));
+        events.tell(new NewEvent(1, EventKind.UNREAD_REMOVED, "37 were removed", EventView.About.group("orders", "a")));
+        look();
+        await().atMost(Duration.ofMinutes(1)).until(() -> !only().failure().isEmpty());
+        for (int attempt = 0; attempt < 3; attempt++) {
+            clock.addAndGet(Duration.ofMinutes(5).toMillis());
+            await().atMost(Duration.ofMinutes(1)).until(() -> Objects.equals(only().failedMillis(), clock.get()));
+            assertThat(only().waiting()).isOne();
+        }
+
+        chat.status = 200;
+        clock.addAndGet(Duration.ofMinutes(5).toMillis());
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> Objects.equals(only().workedMillis(), clock.get()));
+        assertThat(chat.notices().getLast().text()).isEqualTo("37 were removed");
+    }
+
+    @Test
+    void theDeadLettersOfAStationWhereTheyAreExpectedAreNotNotified() {
+        add("chat", chat.url("/"));
+        metadata.settings()
+                .put(
+                        Expectations.SETTING,
+                        "[{\"kind\":\"dead-letters\",\"subject\":\"orders\",\"station\":\"orders\"}]");
+        letters(1, DeadLetter.Kind.POISON, "a");
+        letters(1, DeadLetter.Kind.SCHEMA, "b");
+        look();
+
+        awaitTexts("1 message rejected by the schema in orders: b");
     }
 
     @Test

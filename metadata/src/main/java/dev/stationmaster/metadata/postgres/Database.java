@@ -52,10 +52,17 @@ final class Database implements AutoCloseable {
     /// SQLSTATE by which PostgreSQL ends such a connection.
     private static final String ENDED_AS_SILENT = "25P03";
 
+    /// Longer than the pause between polls. Without further polls, calls try the database again after it.
+    private static final Duration POLL_FAILURE_LIFETIME = Duration.ofSeconds(2);
+
+    private record PollFailure(MetadataException cause, long atNanos) {}
+
     private final HikariDataSource pool;
     private final String where;
     private final Runnable beforeCall;
     private @Nullable Jdbi jdbi;
+    private volatile @Nullable PollFailure pollFailure;
+    private volatile boolean isPolling;
 
     Database(MetadataConfig config) {
         this(config, () -> {});
@@ -112,7 +119,7 @@ final class Database implements AutoCloseable {
     }
 
     <T> T call(Function<Handle, T> work) {
-        beforeCall.run();
+        admit();
         try {
             return jdbi().inTransaction(handle -> {
                 handle.execute("set local idle_in_transaction_session_timeout = '" + SILENT_SECONDS_MAX + "s'");
@@ -125,7 +132,7 @@ final class Database implements AutoCloseable {
 
     /// Runs one query that locks no row, without an explicit transaction: one round trip instead of three.
     <T> T read(Function<Handle, T> query) {
-        beforeCall.run();
+        admit();
         try {
             return jdbi().withHandle(query::apply);
         } catch (JdbiException cause) {
@@ -135,7 +142,37 @@ final class Database implements AutoCloseable {
 
     /// The first value of a query without parameters. For polls and starts: a Jdbi handle costs more than such a query.
     Optional<String> scalar(String sql) {
+        admit();
+        return queryScalar(sql);
+    }
+
+    /// As [#scalar], for a query that is repeated every second. From its failure until its next success, other calls
+    /// fail at once: each would wait for seconds, and a request makes several.
+    Optional<String> poll(String sql) {
         beforeCall.run();
+        isPolling = true;
+        try {
+            Optional<String> value = queryScalar(sql);
+            pollFailure = null;
+            return value;
+        } catch (MetadataException e) {
+            pollFailure = e.kind() == Kind.UNAVAILABLE ? new PollFailure(e, System.nanoTime()) : null;
+            throw e;
+        } finally {
+            isPolling = false;
+        }
+    }
+
+    private void admit() {
+        beforeCall.run();
+        PollFailure failure = pollFailure;
+        if (failure != null && (isPolling || System.nanoTime() - failure.atNanos() < POLL_FAILURE_LIFETIME.toNanos())) {
+            throw new MetadataException(
+                    Kind.UNAVAILABLE, String.valueOf(failure.cause().getMessage()), failure.cause());
+        }
+    }
+
+    private Optional<String> queryScalar(String sql) {
         try (Connection connection = borrow()) {
             try (Statement statement = connection.createStatement();
                     ResultSet rows = statement.executeQuery(sql)) {

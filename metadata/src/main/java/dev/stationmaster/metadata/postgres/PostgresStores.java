@@ -128,7 +128,7 @@ public final class PostgresStores implements MetadataStores {
     /// pooler. The start time tells a restored database from the original.
     @Override
     public Optional<String> changeToken() {
-        return database.scalar("select concat(txid_current_snapshot(), ' ', pg_postmaster_start_time())");
+        return database.poll("select concat(txid_current_snapshot(), ' ', pg_postmaster_start_time())");
     }
 
     @Override

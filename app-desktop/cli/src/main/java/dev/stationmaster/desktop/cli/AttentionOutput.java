@@ -8,6 +8,7 @@ import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.UnreadExpiry;
+import dev.stationmaster.gateway.watch.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,11 @@ record AttentionOutput(Remote remote, int nodes) {
         if (!view.unchecked().isEmpty()) {
             lines.add(AttentionText.unchecked(view.unchecked()));
         }
+        if (!view.expected().isEmpty()) {
+            lines.add(Texts.t("attention.expected", view.expected().size()) + ": "
+                    + Phrases.some(
+                            view.expected().stream().map(AttentionText::mark).toList()) + ".");
+        }
         return lines;
     }
 
@@ -60,7 +66,13 @@ record AttentionOutput(Remote remote, int nodes) {
                 Optional.of(remote.shellCommand("dls", "ls", "--station=" + item.station(), "--causes"));
             case AttentionView.REFUSED_CLIENTS -> Optional.of(remote.shellCommand("connection", "ls", "--refused"));
             case AttentionView.SINGLE_REPLICA -> replicaCommand(item);
-            default -> Optional.empty();
+            case AttentionView.LOST_MESSAGES, AttentionView.RECREATED_STREAMS ->
+                Optional.of(remote.shellCommand(
+                        "dismiss", item.kind(), "--subject=" + item.details().subject()));
+            default ->
+                Optional.of(item.details().command())
+                        .filter(arguments -> !arguments.isEmpty())
+                        .map(arguments -> remote.shellCommand(arguments.toArray(String[]::new)));
         };
     }
 

@@ -33,7 +33,7 @@ final class DoctorCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "CHECK",
             description =
-                    "Report only these checks: ports, disk, memory, clock, permissions, processes, version, database, nodes, gateway, replicas (default: all).")
+                    "Report only these checks: ports, disk, memory, clock, permissions, processes, version, database, nodes, gateway, replicas, problems (default: all).")
     private List<String> names = new ArrayList<>();
 
     @Option(

@@ -57,6 +57,12 @@ final class StatusCommand implements Callable<Integer> {
     @Option(names = "--health-only", description = "Leave out the problems that need attention, which is faster.")
     private boolean healthOnly;
 
+    @Option(
+            names = "--strict",
+            description =
+                    "Also exit with 1 if the cluster is not healthy, a warning or critical problem is listed, or a check could not be completed.")
+    private boolean strict;
+
     StatusCommand() {
         this(new Remote());
     }
@@ -96,8 +102,7 @@ final class StatusCommand implements Callable<Integer> {
             if (!remote.json()) {
                 lines.forEach(Output.stdout()::println);
             }
-            finish(cluster, cluster.nodes().size(), requestAttention(() -> readAttention(api)));
-            return 0;
+            return finish(cluster, cluster.state(), cluster.nodes().size(), requestAttention(() -> readAttention(api)));
         }
     }
 
@@ -135,8 +140,7 @@ final class StatusCommand implements Callable<Integer> {
         if (!remote.json()) {
             print(status, Output.stdout());
         }
-        finish(status, status.nodes().size(), attention);
-        return 0;
+        return finish(status, status.health(), status.nodes().size(), attention);
     }
 
     /// Runs the request in the background. Empty with `--health-only`.
@@ -150,18 +154,24 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     /// Prints the problems below the state, or the state as JSON with the problems in a field of its own.
-    private void finish(Object state, int nodes, Optional<Future<AttentionView>> request) throws InterruptedException {
+    ///
+    /// @return the exit code
+    private int finish(Object state, String health, int nodes, Optional<Future<AttentionView>> request)
+            throws InterruptedException {
         // Building the serializers is slow, and text needs none.
         ObjectNode json =
                 remote.json() ? CommandLineMain.JSON.valueToTree(state) : CommandLineMain.JSON.createObjectNode();
         List<String> lines = new ArrayList<>();
+        boolean isFine = health.equals("healthy");
         if (request.isPresent()) {
             Attention attention = attention(request.get(), new AttentionOutput(remote, nodes));
             json.putPOJO("attention", attention.view());
             lines.add("");
             lines.addAll(attention.lines());
+            isFine &= attention.view().hasNoAlarm();
         }
         remote.report(json, lines);
+        return strict && !isFine ? 1 : 0;
     }
 
     private Attention attention(Future<AttentionView> task, AttentionOutput output) throws InterruptedException {

@@ -127,7 +127,17 @@ public interface ConsoleLink {
     /// The problems that need attention: the first few of each kind.
     AttentionView attention();
 
+    /// The same with all items of each kind.
+    default AttentionView allProblems() {
+        return attention();
+    }
+
     void dismiss(AttentionView.Dismissal dismissal);
+
+    /// Adds or removes a mark that keeps a problem off the list.
+    default void setExpected(AttentionView.Expected mark, boolean isExpected) {
+        throw LinkException.refused("SM-ROUTE-UNKNOWN", "This link cannot mark problems as expected");
+    }
 
     /// Tells the newest events, the newest first: at once, and again whenever something happens. Goes on until
     /// its thread is interrupted, also while the cluster does not answer.

@@ -158,6 +158,18 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public AttentionView allProblems() {
+        return api.send(AttentionEndpoints.LIST.call().query(AttentionEndpoints.LIMIT, AttentionEndpoints.LIMIT_MAX));
+    }
+
+    @Override
+    public void setExpected(AttentionView.Expected mark, boolean isExpected) {
+        api.execute((isExpected ? AttentionEndpoints.EXPECT : AttentionEndpoints.REMOVE_MARK)
+                .call()
+                .body(mark));
+    }
+
+    @Override
     public void dismiss(AttentionView.Dismissal dismissal) {
         api.execute(AttentionEndpoints.DISMISS.call().body(dismissal));
     }

@@ -7,8 +7,10 @@ import dev.stationmaster.desktop.doctor.Redactor;
 import dev.stationmaster.desktop.doctor.RemoteDoctor;
 import dev.stationmaster.desktop.logs.LogFeed;
 import dev.stationmaster.desktop.logs.LogFilter;
+import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.gateway.api.MonitoringEndpoints;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +45,16 @@ public final class HttpTroubleshooting implements TroubleshootingLink {
 
     @Override
     public List<Finding> check() {
-        return RemoteDoctor.findings(api.send(ClusterEndpoints.GET.call()));
+        return RemoteDoctor.findings(api.send(ClusterEndpoints.GET.call()), problems());
+    }
+
+    /// Empty from a gateway of an earlier release.
+    private Optional<AttentionView> problems() {
+        try {
+            return Optional.of(api.send(AttentionEndpoints.LIST.call()));
+        } catch (LinkException _) {
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -55,7 +66,7 @@ public final class HttpTroubleshooting implements TroubleshootingLink {
     public DiagnosticsBundle diagnostics() throws IOException {
         ClusterView view = api.send(ClusterEndpoints.GET.call());
         DiagnosticsBundle bundle = new DiagnosticsBundle(
-                new Redactor(Set.of(api.password()), System.getenv()), RemoteDoctor.findings(view));
+                new Redactor(Set.of(api.password()), System.getenv()), RemoteDoctor.findings(view, problems()));
         bundle.addCluster(view);
         try {
             bundle.addLogs(this::logs);

@@ -11,7 +11,9 @@ import dev.stationmaster.desktop.doctor.Redactor;
 import dev.stationmaster.desktop.logs.LogDirectory;
 import dev.stationmaster.desktop.logs.LogFeed;
 import dev.stationmaster.desktop.logs.LogFilter;
+import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
 import java.io.IOException;
 import java.net.URI;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /// Works on a data directory, so it needs no running cluster.
 public final class LocalTroubleshooting implements TroubleshootingLink {
@@ -46,11 +49,11 @@ public final class LocalTroubleshooting implements TroubleshootingLink {
     @Override
     public List<Finding> check() {
         LocalDoctor doctor = LocalDoctor.examine(inspection.data());
-        // The gateway adds only the lag of nodes that do not respond, and a login is recorded in the audit log.
+        // The gateway adds only the lag of nodes that do not respond.
         boolean needsView = doctor.status().stream()
                 .flatMap(status -> status.nodes().stream())
                 .anyMatch(node -> node.health() == null);
-        return doctor.findings(needsView ? view(doctor) : Optional.empty());
+        return doctor.findings(needsView ? view(doctor) : Optional.empty(), () -> problems(doctor));
     }
 
     @Override
@@ -62,8 +65,8 @@ public final class LocalTroubleshooting implements TroubleshootingLink {
     public DiagnosticsBundle diagnostics() throws IOException {
         LocalDoctor doctor = LocalDoctor.examine(inspection.data());
         Optional<ClusterView> view = view(doctor);
-        DiagnosticsBundle bundle =
-                new DiagnosticsBundle(new Redactor(inspection.secrets(), System.getenv()), doctor.findings(view));
+        DiagnosticsBundle bundle = new DiagnosticsBundle(
+                new Redactor(inspection.secrets(), System.getenv()), doctor.findings(view, () -> problems(doctor)));
         bundle.addJson(
                 "settings.json",
                 "Options of the last start, and memory",
@@ -74,8 +77,16 @@ public final class LocalTroubleshooting implements TroubleshootingLink {
         return bundle;
     }
 
-    /// Empty if the gateway does not respond, or the root password is not in the data directory.
     private Optional<ClusterView> view(LocalDoctor doctor) {
+        return request(doctor, api -> api.send(ClusterEndpoints.GET.call()));
+    }
+
+    private Optional<AttentionView> problems(LocalDoctor doctor) {
+        return request(doctor, api -> api.send(AttentionEndpoints.LIST.call()));
+    }
+
+    /// Empty if the gateway does not respond, or the root password is not in the data directory.
+    private <T> Optional<T> request(LocalDoctor doctor, Function<ApiClient, T> call) {
         Optional<Credentials> credentials = doctor.status()
                 .filter(status -> status.gateway().state().equals("healthy"))
                 .flatMap(status -> dev.stationmaster.desktop.cluster.Credentials.read(inspection.data())
@@ -86,8 +97,7 @@ public final class LocalTroubleshooting implements TroubleshootingLink {
             return Optional.empty();
         }
         try (ApiClient api = new ApiClient(credentials.get(), GATEWAY_TIMEOUT)) {
-            return CompletableFuture.supplyAsync(
-                            () -> Optional.of(api.send(ClusterEndpoints.GET.call())), Thread.ofVirtual()::start)
+            return CompletableFuture.supplyAsync(() -> Optional.of(call.apply(api)), Thread.ofVirtual()::start)
                     .exceptionally(_ -> Optional.empty())
                     .completeOnTimeout(Optional.empty(), GATEWAY_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .join();

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.traffic;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.StationClient;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.StationRequest;
 import java.io.IOException;
@@ -36,6 +37,7 @@ public final class SampleTraffic {
     /// @throws LinkException when the station was removed, or no broker answers any more
     public void run(Runnable begun) throws InterruptedException {
         makeStation();
+        markProblemsAsExpected();
         // More than are used, or the traffic after this one would repeat ids, and its orders would not be stored.
         AtomicLong ids = new AtomicLong(Order.idBefore(System.currentTimeMillis() / 20));
         List<Clerk> clerks = List.of(
@@ -73,6 +75,18 @@ public final class SampleTraffic {
                     new StationRequest(STATION, null, null, PARTITIONS, copies, null, null, null, null, null));
         } catch (LinkException refused) {
             if (!refused.problem().code().equals("SM-STATION-EXISTS")) {
+                throw refused;
+            }
+        }
+    }
+
+    /// Nobody needs to act on the sample's lag and dead letters, or on its backlog once it has ended.
+    private void markProblemsAsExpected() {
+        try {
+            link.setExpected(new AttentionView.Expected(AttentionView.Expected.ANY_KIND, STATION, STATION), true);
+        } catch (LinkException refused) {
+            // A gateway of an earlier release has no marks.
+            if (!refused.problem().code().equals("SM-ROUTE-UNKNOWN")) {
                 throw refused;
             }
         }

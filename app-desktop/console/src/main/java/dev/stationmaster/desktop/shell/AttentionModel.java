@@ -43,6 +43,19 @@ public final class AttentionModel extends LiveModel<AttentionView> {
                 failed);
     }
 
+    public void setExpected(
+            AttentionView.Expected mark, boolean isExpected, Runnable done, Consumer<Throwable> failed) {
+        ConsoleLink link = session.link();
+        once(
+                mark.toString(),
+                _ -> {
+                    link.setExpected(mark, isExpected);
+                    return mark;
+                },
+                _ -> done.run(),
+                failed);
+    }
+
     @Override
     protected BackgroundTask.Work<AttentionView> request() {
         if (!session.connected()) {

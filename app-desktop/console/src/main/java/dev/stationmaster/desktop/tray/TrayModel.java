@@ -4,12 +4,14 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.Credentials;
+import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.link.LocalCluster.Plan;
 import dev.stationmaster.desktop.link.LocalCluster.Running;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.desktop.task.TaskRunner;
+import dev.stationmaster.gateway.contract.AttentionView;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,6 +34,8 @@ public final class TrayModel implements AutoCloseable {
     public record Connection(ConsoleLink link, Runnable close) {}
 
     private record Watch(Running cluster, Connection connection, BackgroundTask<?> events, NewProblems problems) {}
+
+    private record Reading(String health, Optional<AttentionView> problems) {}
 
     private final LocalCluster local;
     private final Path data;
@@ -89,7 +93,7 @@ public final class TrayModel implements AutoCloseable {
         } else if (watch == null) {
             find();
         } else {
-            readHealth(watch.connection().link());
+            readHealth(watch);
         }
     }
 
@@ -181,16 +185,18 @@ public final class TrayModel implements AutoCloseable {
         watch = new Watch(cluster, connection, events, problems);
         show(TrayState.UNKNOWN);
         runner.run(events);
-        readHealth(connection.link());
+        readHealth(watch);
     }
 
-    private void readHealth(ConsoleLink link) {
+    private void readHealth(Watch watched) {
+        ConsoleLink link = watched.connection().link();
         poll(
-                _ -> link.briefCluster().state(),
-                health -> {
+                _ -> new Reading(link.briefCluster().state(), problems(link)),
+                reading -> {
                     wasResponding = true;
+                    reading.problems().ifPresent(watched.problems()::add);
                     show(
-                            switch (health) {
+                            switch (reading.health()) {
                                 case "healthy" -> TrayState.HEALTHY;
                                 case "degraded" -> TrayState.DEGRADED;
                                 case "down" -> TrayState.DOWN;
@@ -198,6 +204,15 @@ public final class TrayModel implements AutoCloseable {
                             });
                 },
                 this::find);
+    }
+
+    /// Empty from a gateway of an earlier release.
+    private static Optional<AttentionView> problems(ConsoleLink link) {
+        try {
+            return Optional.of(link.allProblems());
+        } catch (LinkException _) {
+            return Optional.empty();
+        }
     }
 
     private <T> void poll(BackgroundTask.Work<T> work, Consumer<T> onSuccess, Runnable onFailure) {

@@ -13,12 +13,14 @@ import dev.stationmaster.desktop.link.LocalCluster.Plan;
 import dev.stationmaster.desktop.preview.PreviewCluster;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.task.DirectTaskRunner;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +32,7 @@ class TrayModelTest {
     private final List<String> failures = new ArrayList<>();
     private final List<Plan> starts = new ArrayList<>();
     private final List<EventView> events = new ArrayList<>();
+    private final List<AttentionView.Item> listed = new ArrayList<>();
     private final PreviewLink preview = new PreviewLink();
     private final DirectTaskRunner runner = new DirectTaskRunner();
     private final FakeCluster cluster = new FakeCluster();
@@ -109,31 +112,39 @@ class TrayModelTest {
 
     @Test
     void newProblemsBecomeOneNotificationLedByTheWorst() {
-        publish(EventKind.MESSAGES_LOST, "before the console");
+        list("lost-messages", "before the console");
         model.start(failures::add);
-        publish(EventKind.STATION_CREATED, "no problem");
+        publish(EventKind.NODE_DOWN, "the item is notified instead");
         model.tick();
         assertThat(warnings).isEmpty();
 
-        publish(EventKind.NODE_DOWN, "Node 2 is unreachable");
-        publish(EventKind.QUORUM_LOST, "orders has no quorum");
-        publish(EventKind.DEAD_LETTERS, "orders has dead letters");
+        list("quorum-lost", "orders has no quorum");
+        list("node-down", "Node 2 is down");
+        model.tick();
+        publish(EventKind.UNREAD_REMOVED, "Station orders was deleted with 3 unread messages");
         model.tick();
         model.tick();
+
         assertThat(warnings).containsExactly("orders has no quorum (and 2 more problems)");
     }
 
     @Test
     void aUserWhoLooksAtTheClusterIsNotNotified() {
         model.start(failures::add);
-        publish(EventKind.NODE_DOWN, "Node 1 isn't there {0}");
+        publish(EventKind.UNREAD_REMOVED, "Station o'hare was deleted {0}");
         model.tick();
         isWatched = true;
-        publish(EventKind.NODE_DOWN, "Node 2 is unreachable");
+        publish(EventKind.UNREAD_REMOVED, "Station orders was deleted");
         model.tick();
         isWatched = false;
         model.tick();
-        assertThat(warnings).containsExactly("Node 1 isn't there {0}");
+
+        assertThat(warnings).containsExactly("Station o'hare was deleted {0}");
+    }
+
+    private void list(String kind, String text) {
+        listed.add(
+                AttentionView.Item.builder(kind, AttentionView.CRITICAL, text).build());
     }
 
     private void publish(EventKind kind, String text) {
@@ -154,7 +165,9 @@ class TrayModelTest {
                     if (isSilent) {
                         throw new IllegalStateException("connection refused");
                     }
-                    return method.invoke(preview, arguments);
+                    return method.getName().equals("allProblems")
+                            ? new AttentionView(listed, Map.of(), List.of())
+                            : method.invoke(preview, arguments);
                 });
         return new TrayModel.Connection((ConsoleLink) link, () -> openConnections--);
     }

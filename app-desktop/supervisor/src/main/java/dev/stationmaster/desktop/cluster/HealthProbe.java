@@ -2,6 +2,8 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.contract.NodeStatus;
+import dev.stationmaster.gateway.contract.Quorum;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.gateway.contract.SupervisorStatus.Node;
 import dev.stationmaster.gateway.contract.SupervisorStatus.Service;
@@ -10,10 +12,11 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
@@ -26,10 +29,12 @@ import tools.jackson.databind.JsonNode;
 public final class HealthProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
     private static final int RESPONSE_BYTES_MAX = 1 << 20;
 
     private static final String HEALTHY = "healthy";
     private static final String DEGRADED = "degraded";
+    private static final String DOWN = "down";
     private static final String UNKNOWN = "unknown";
 
     private HealthProbe() {}
@@ -37,9 +42,11 @@ public final class HealthProbe {
     /// The status with the state that each running process reports, or `unknown` if it does not respond in time.
     public static SupervisorStatus assess(SupervisorStatus status) {
         CompletableFuture<Service> asked = async(() -> gateway(status));
+        CompletableFuture<Service> pinged = database(status);
         List<Node> nodes = assess(status.nodes(), TIMEOUT);
         Service gateway = asked.join();
-        return status.assessed(overall(nodes, List.of(gateway, status.postgres())), nodes, gateway);
+        Service database = pinged.join();
+        return status.assessed(overall(nodes, List.of(gateway, database)), nodes, gateway, database);
     }
 
     /// Like [#assess(SupervisorStatus)], but probes once more if a process did not respond: on a busy machine, one
@@ -47,6 +54,7 @@ public final class HealthProbe {
     public static SupervisorStatus assessWithRetry(SupervisorStatus status) {
         SupervisorStatus first = assess(status);
         boolean isSilent = first.gateway().state().equals(UNKNOWN)
+                || first.postgres().state().equals(DOWN)
                 || first.nodes().stream().anyMatch(node -> node.state().equals(UNKNOWN));
         return isSilent ? assess(status) : first;
     }
@@ -58,7 +66,9 @@ public final class HealthProbe {
     /// @return false if it stopped waiting before that
     static boolean awaitInSync(List<Node> nodes, BooleanSupplier cancelled) {
         long deadline = System.nanoTime() + SYNC_TIMEOUT.toNanos();
-        boolean quorum = 2 * nodes.stream().filter(HealthProbe::isRunning).count() > nodes.size();
+        boolean quorum = Quorum.of(
+                        nodes, Node::id, node -> NodeStatus.of(node.state()).vote())
+                .isInSync();
         boolean complete = nodes.stream().allMatch(HealthProbe::isRunning);
         while (quorum && !cancelled.getAsBoolean() && System.nanoTime() - deadline < 0) {
             if (assess(nodes, TIMEOUT).stream().noneMatch(node -> isCatchingUp(node, complete))) {
@@ -112,7 +122,7 @@ public final class HealthProbe {
 
     /// A supervisor of an earlier release calls a running node with a full disk degraded.
     private static boolean isRunning(Node node) {
-        return Set.of(HEALTHY, DEGRADED).contains(node.state());
+        return NodeStatus.of(node.state()).isServing();
     }
 
     /// With TLS only the process is checked.
@@ -128,15 +138,25 @@ public final class HealthProbe {
         return gateway;
     }
 
+    /// `down` if it does not respond, as the gateway reports it.
+    private static CompletableFuture<Service> database(SupervisorStatus status) {
+        Service database = status.postgres();
+        if (!database.state().equals(HEALTHY)) {
+            return CompletableFuture.completedFuture(database);
+        }
+        return async(() -> database.port() == 0
+                        ? DatabasePing.externalResponds(new DataDirectory(Path.of(status.data())))
+                        : DatabasePing.bundledResponds(database.port(), TIMEOUT))
+                .completeOnTimeout(false, LOGIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .thenApply(responds -> responds ? database : new Service(DOWN, database.pid(), database.port()));
+    }
+
     static String overall(List<Node> nodes, List<Service> services) {
         if (nodes.stream().noneMatch(HealthProbe::isRunning)) {
-            return nodes.stream().anyMatch(node -> node.pid() != null) ? UNKNOWN : "down";
+            return nodes.stream().anyMatch(node -> node.pid() != null) ? UNKNOWN : DOWN;
         }
-        // An external database is not supervised.
         boolean healthy = nodes.stream().allMatch(node -> node.state().equals(HEALTHY))
-                && services.stream()
-                        .allMatch(service ->
-                                service.port() == 0 || service.state().equals(HEALTHY));
+                && services.stream().allMatch(service -> service.state().equals(HEALTHY));
         return healthy ? HEALTHY : DEGRADED;
     }
 

@@ -15,7 +15,9 @@ public enum Check {
     DATABASE,
     NODES,
     GATEWAY,
-    REPLICAS;
+    REPLICAS,
+    /// The list of problems that `status` prints.
+    PROBLEMS;
 
     @JsonValue
     public String id() {

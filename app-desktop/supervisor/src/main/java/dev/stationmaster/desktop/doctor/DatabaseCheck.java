@@ -31,6 +31,11 @@ record DatabaseCheck(DataInspection inspection, Optional<SupervisorStatus> statu
             return Check.DATABASE.ok("The database files exist; PostgreSQL is not running.");
         }
         String state = status.get().postgres().state();
+        if (state.equals("down")) {
+            return Check.DATABASE.failed(
+                    "PostgreSQL is running, but is not responding.",
+                    Remedy.manual("If it stays unavailable, restart the cluster.", restart));
+        }
         if (!state.equals("healthy")) {
             return Check.DATABASE.failed(
                     "PostgreSQL is " + state + ".",

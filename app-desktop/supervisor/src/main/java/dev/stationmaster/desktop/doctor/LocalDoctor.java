@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.cluster.PortSurvey;
 import dev.stationmaster.desktop.cluster.StrayProcesses;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.cluster.RecoveryAdvice;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.Release;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -72,9 +74,15 @@ public final class LocalDoctor {
     ///
     /// @param view the gateway's view, if it responds
     public List<Finding> findings(Optional<ClusterView> view) {
+        return findings(view, Optional::empty);
+    }
+
+    /// @param problems requests the gateway's list of problems
+    public List<Finding> findings(Optional<ClusterView> view, Supplier<Optional<AttentionView>> problems) {
         List<CompletableFuture<Finding>> results = Stream.of(Check.values())
                 .map(check -> CompletableFuture.supplyAsync(
-                                () -> tryRun(check, view), Thread.ofVirtual().name("doctor")::start)
+                                () -> tryRun(check, view, problems),
+                                Thread.ofVirtual().name("doctor")::start)
                         .completeOnTimeout(
                                 check.unknown("The check timed out after " + CHECK_TIMEOUT.toSeconds() + " s."),
                                 CHECK_TIMEOUT.toSeconds(),
@@ -92,11 +100,11 @@ public final class LocalDoctor {
                 nodes().stream()
                         .filter(node -> node.isDown() && !node.hasLostDisk())
                         .forEach(node -> LocalSupervisor.require(data).node("node-start", node.id()));
-            case PORTS, DISK, MEMORY, CLOCK, VERSION, DATABASE, GATEWAY -> {}
+            case PORTS, DISK, MEMORY, CLOCK, VERSION, DATABASE, GATEWAY, PROBLEMS -> {}
         }
     }
 
-    private Finding tryRun(Check check, Optional<ClusterView> view) {
+    private Finding tryRun(Check check, Optional<ClusterView> view, Supplier<Optional<AttentionView>> problems) {
         boolean needsSupervisor = Set.of(Check.PORTS, Check.PROCESSES, Check.DATABASE, Check.GATEWAY, Check.REPLICAS)
                 .contains(check);
         if (needsSupervisor && !supervisorProblem.isEmpty()) {
@@ -116,6 +124,7 @@ public final class LocalDoctor {
                 case NODES -> status.isPresent() ? NodeChecks.nodes(nodes(), groups) : stoppedNodes();
                 case GATEWAY -> status.map(this::gateway).orElse(check.unknown(NOT_RUNNING));
                 case REPLICAS -> status.isPresent() ? NodeChecks.replicas(nodes(), groups) : check.unknown(NOT_RUNNING);
+                case PROBLEMS -> status.isPresent() ? ProblemsCheck.of(problems.get()) : check.unknown(NOT_RUNNING);
             };
         } catch (IOException | RuntimeException failure) {
             return check.unknown(sentence("Failed to run the check: " + failure.getMessage()));

@@ -3,12 +3,14 @@ package dev.stationmaster.desktop.doctor;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.cluster.RecoveryAdvice;
 import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.Quorum;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -102,23 +104,29 @@ final class NodeChecks {
     /// Whether every replicated Raft group is known to have a quorum of in-sync replicas on the other nodes. A node
     /// that responds may still be joining or catching up, and with five nodes most groups have only three members.
     private static boolean keepsQuorumWithout(NodeFacts node, List<NodeFacts> nodes) {
-        List<NodeFacts> others = nodes.stream()
-                .filter(other -> other.id() != node.id() && other.responds())
-                .toList();
-        return hasQuorum(nodes, others::contains)
-                && others.stream()
+        return quorum(nodes).without(node.id()).isInSync()
+                && nodes.stream()
                         .flatMap(other -> Stream.ofNullable(other.health()))
                         .flatMap(health -> health.replicas().stream())
                         .map(NodeHealth.Replica::group)
                         .filter(group -> !group.startsWith("r1-"))
-                        .allMatch(group -> others.stream()
-                                        .filter(other -> other.isInSync(group))
-                                        .count()
-                                > (group.startsWith("r3-") ? 3 : nodes.size()) / 2);
+                        .allMatch(
+                                group -> quorum(nodes, group).without(node.id()).isInSync());
     }
 
-    private static boolean hasQuorum(List<NodeFacts> nodes, Predicate<NodeFacts> counts) {
-        return 2 * nodes.stream().filter(counts).count() > nodes.size();
+    /// Of the nodes, whatever their replicas report.
+    private static Quorum quorum(List<NodeFacts> nodes) {
+        return Quorum.of(nodes, NodeFacts::id, node -> node.status().vote());
+    }
+
+    /// Without a gateway, the members are those that report a replica, and as many unknown ones as the group lacks.
+    private static Quorum quorum(List<NodeFacts> nodes, String group) {
+        Map<Integer, Quorum.State> replicas = new HashMap<>();
+        nodes.forEach(node -> node.vote(group).ifPresent(state -> replicas.put(node.id(), state)));
+        for (int unnamed = -1; replicas.size() < (group.startsWith("r3-") ? 3 : nodes.size()); unnamed--) {
+            replicas.put(unnamed, Quorum.State.UNKNOWN);
+        }
+        return new Quorum(replicas);
     }
 
     /// @param groups as their leaders see them; empty if the gateway does not respond
@@ -166,12 +174,11 @@ final class NodeChecks {
                 : "The replicas on node " + node.id() + " are behind" + (lag > 0 ? " by " + entries(lag) : "")
                         + " because the node is not " + (node.isSilent() ? "responding." : "running.");
         Remedy remedy = remedy(node, nodes, groups);
-        if (hasQuorum(nodes, NodeFacts::responds)) {
-            return Check.REPLICAS.warning(text, remedy);
-        }
-        return hasQuorum(nodes, other -> other.responds() || other.isSilent())
-                ? Check.REPLICAS.warning(text + " Whether the cluster has a quorum is unknown.", remedy)
-                : Check.REPLICAS.failed(text + " The cluster has no quorum.", remedy);
+        return switch (quorum(nodes).state()) {
+            case IN_SYNC, CATCHING_UP -> Check.REPLICAS.warning(text, remedy);
+            case UNKNOWN -> Check.REPLICAS.warning(text + " Whether the cluster has a quorum is unknown.", remedy);
+            case NOT_VOTING -> Check.REPLICAS.failed(text + " The cluster has no quorum.", remedy);
+        };
     }
 
     private static Finding outOfSync(NodeFacts node, NodeHealth.Replica replica, List<NodeFacts> nodes) {

@@ -3,10 +3,11 @@ package dev.stationmaster.desktop.doctor;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.cluster.RecoveryAdvice;
 import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.NodeStatus;
+import dev.stationmaster.gateway.contract.Quorum;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A node as the supervisor or the gateway reports it.
@@ -26,16 +27,21 @@ record NodeFacts(
                 .toList();
     }
 
+    NodeStatus status() {
+        return NodeStatus.of(state);
+    }
+
     boolean responds() {
-        return state.equals("healthy") || state.equals("degraded");
+        return status().isServing();
     }
 
     boolean isSilent() {
-        return state.equals("unknown") || state.equals("unreachable");
+        return status() == NodeStatus.UNKNOWN;
     }
 
+    /// Whether it stays down until a user starts it.
     boolean isDown() {
-        return Set.of("stopped", "killed", "crashed").contains(state);
+        return status().isDown() && status() != NodeStatus.RESTARTING;
     }
 
     /// Whether it refuses to start until its disk is restored or replaced.
@@ -43,10 +49,12 @@ record NodeFacts(
         return !responds() && RecoveryAdvice.isDiskLost(reason);
     }
 
-    /// Whether its replica of the group counts for the quorum.
-    boolean isInSync(String group) {
-        return health != null
-                && health.replica(group).filter(NodeHealth.Replica::inSync).isPresent();
+    /// Empty if it reports no replica of the group.
+    Optional<Quorum.State> vote(String group) {
+        return Optional.ofNullable(health)
+                .filter(_ -> responds())
+                .flatMap(report -> report.replica(group))
+                .map(replica -> Quorum.State.of(replica.inSync(), replica.state()));
     }
 
     /// The node's description of a problem, if it reports one of this kind.

@@ -1,7 +1,9 @@
 package dev.stationmaster.desktop.doctor;
 
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The checks of a cluster that is reachable only through its management API.
@@ -9,12 +11,17 @@ public final class RemoteDoctor {
     private RemoteDoctor() {}
 
     public static List<Finding> findings(ClusterView view) {
+        return findings(view, Optional.empty());
+    }
+
+    /// @param problems empty if the gateway did not list them
+    public static List<Finding> findings(ClusterView view, Optional<AttentionView> problems) {
         return Stream.of(Check.values())
-                .map(check -> withoutFix(run(check, view)))
+                .map(check -> withoutFix(run(check, view, problems)))
                 .toList();
     }
 
-    private static Finding run(Check check, ClusterView view) {
+    private static Finding run(Check check, ClusterView view, Optional<AttentionView> problems) {
         List<NodeFacts> nodes = NodeFacts.of(view);
         return switch (check) {
             case PORTS, PERMISSIONS, PROCESSES, VERSION ->
@@ -26,6 +33,7 @@ public final class RemoteDoctor {
                 NodeChecks.memoryFull(nodes, List.of())
                         .orElse(ifAllReport(check, nodes, "No node reports a lack of memory."));
             case DATABASE -> database(view);
+            case PROBLEMS -> ProblemsCheck.of(problems);
             case NODES ->
                 nodes.isEmpty()
                         ? check.unknown("The gateway reports no nodes.")

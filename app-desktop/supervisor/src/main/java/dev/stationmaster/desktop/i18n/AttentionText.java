@@ -52,8 +52,7 @@ public final class AttentionText {
             return ExchangeText.latest(
                     Objects.requireNonNullElse(item.latestMillis(), nowMillis), exchange.routingKey(), nowMillis);
         }
-        long agoMillis = nowMillis - Objects.requireNonNullElse(item.latestMillis(), nowMillis);
-        String ago = Figures.span(Math.max(1000, agoMillis / 1000 * 1000));
+        String ago = ago(nowMillis - Objects.requireNonNullElse(item.latestMillis(), nowMillis));
         return switch (item.kind()) {
             case AttentionView.SCHEMA_REJECTIONS ->
                 item.client().isEmpty()
@@ -68,8 +67,24 @@ public final class AttentionText {
                         ? t("attention.latest.client", ago, item.client(), item.reason())
                         : t("attention.latest.user", ago, item.client(), item.reason(), item.user());
             case AttentionView.SINGLE_REPLICA -> singleReplicaDetail(item);
-            default -> "";
+            default -> {
+                Long since = item.details().sinceMillis();
+                String remedy = item.details().remedy();
+                yield since == null ? remedy : t("attention.since", remedy, ago(nowMillis - since));
+            }
         };
+    }
+
+    private static String ago(long millis) {
+        return Figures.span(Math.max(1000, millis / 1000 * 1000));
+    }
+
+    /// What a mark keeps off the list.
+    public static String mark(AttentionView.Expected mark) {
+        if (mark.kind().equals(AttentionView.Expected.ANY_KIND)) {
+            return t("attention.expected.any", StationName.of(mark.station()));
+        }
+        return mark.subject().isEmpty() ? mark.kind() : t("attention.expected.mark", mark.kind(), mark.subject());
     }
 
     private static String groupDetail(Item item, Diagnosis diagnosis, long nowMillis) {

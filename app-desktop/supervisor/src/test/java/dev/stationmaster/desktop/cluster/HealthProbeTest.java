@@ -109,6 +109,14 @@ class HealthProbeTest {
         }
     }
 
+    @Test
+    void aDatabaseThatAcceptsConnectionsAndNeverRespondsIsDown() throws IOException {
+        try (ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(DatabasePing.bundledResponds(frozen.getLocalPort(), Duration.ofMillis(50)))
+                    .isFalse();
+        }
+    }
+
     private static Node node(String state, int monitorPort) {
         Long pid = state.equals("killed") ? null : (Long) 7L;
         return new Node(1, state, "", pid, 0, null, 0, "", "", "127.0.0.1:" + monitorPort, "", "", "");

@@ -169,9 +169,11 @@ class ChecksTest {
         assertThat(NodeChecks.replicas(List.of(first, new NodeFacts(2, "healthy", "", null)), List.of())
                         .status())
                 .isEqualTo(Finding.Status.UNKNOWN);
-        assertThat(NodeChecks.replicas(List.of(first, first, down), List.of()).status())
+        assertThat(NodeChecks.replicas(List.of(first, running(2, IN_SYNC), down), List.of())
+                        .status())
                 .isEqualTo(Finding.Status.WARNING);
-        assertThat(NodeChecks.replicas(List.of(first, down, down), List.of()).status())
+        assertThat(NodeChecks.replicas(List.of(first, new NodeFacts(2, "stopped", "", null), down), List.of())
+                        .status())
                 .isEqualTo(Finding.Status.FAILED);
     }
 

@@ -51,6 +51,7 @@ class MetricsBaselineTest {
                                 "key")
                         .exit())
                 .isZero();
+        assertThat(cluster.run("produce", "metrics-baseline", "unread").exit()).isZero();
         ConnectionFactory factory = new ConnectionFactory();
         factory.setUri("amqp://root:memphis@127.0.0.1:" + cluster.protocolPort(1, "amqp"));
         // The meters of a protocol appear at its first connection.
@@ -75,6 +76,9 @@ class MetricsBaselineTest {
                                 .isTrue();
                         assertThat(page.contains("queue=\"metrics-baseline-queue\""))
                                 .as("the queue is exported")
+                                .isTrue();
+                        assertThat(page.contains("memphis_problems{kind=\"stuck-group\""))
+                                .as("the group without members is a problem")
                                 .isTrue();
                         ApiBaseline.in("app-desktop/system-tests/src/test/baselines/metrics.txt")
                                 .assertKeptBy(describe(page));

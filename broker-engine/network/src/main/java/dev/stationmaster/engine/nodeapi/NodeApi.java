@@ -206,6 +206,7 @@ public final class NodeApi {
         cluster.put("sync", config.sync().name().toLowerCase(java.util.Locale.ROOT));
         ArrayNode nodes = cluster.putArray("nodes");
         ArrayNode missing = cluster.putArray("missing");
+        ArrayNode losses = cluster.putArray("losses");
         Map<String, List<JsonNode>> views = new LinkedHashMap<>();
         Map<Integer, JsonNode> replies = new LinkedHashMap<>();
         for (int at = 0; at < answers.size(); at++) {
@@ -224,7 +225,8 @@ public final class NodeApi {
             node.remove("groups")
                     .forEach(view -> views.computeIfAbsent(view.get("id").asString(), id -> new ArrayList<>())
                             .add(((ObjectNode) view.deepCopy()).put("node", member.node())));
-            nodes.add(node);
+            answer.path("losses").forEach(losses::add);
+            nodes.add(node.without("losses"));
         }
         ArrayNode list = cluster.putArray("groups");
         groups.groups().forEach(group -> {

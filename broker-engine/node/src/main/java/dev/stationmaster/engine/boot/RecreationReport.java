@@ -6,7 +6,7 @@ import java.util.List;
 
 /// What a node reports in `$SM.API.CLUSTER` about a group whose streams may have been lost with a disk.
 ///
-/// @param atMillis when the missing streams had been created again, since 1970; 0 until then
+/// @param atMillis when the missing streams were found, since 1970; 0 until they have been created again
 /// @param count how many were missing
 /// @param streams the first of their names
 record RecreationReport(String group, long atMillis, int count, List<String> streams) {

@@ -23,15 +23,19 @@ final class ReplacementCleanup implements AutoCloseable {
     private final NodeDirectory directory;
     private final StreamRecreation streams;
     private final GroupHost groups;
+    private final LossRecord losses;
     private final Worker worker;
 
     /// Found once, because an attempt that fails may have created some of them. Confined to the worker.
     private @Nullable List<StreamRef> missing;
 
+    private long foundMillis;
+
     /// Written by [#readPending] and then by the worker; read by any thread.
     private volatile List<RecreationReport> reports = List.of();
 
-    ReplacementCleanup(NodeDirectory directory, StreamRecreation streams, GroupHost groups) {
+    ReplacementCleanup(NodeDirectory directory, StreamRecreation streams, GroupHost groups, LossRecord losses) {
+        this.losses = losses;
         this.directory = directory;
         this.streams = streams;
         this.groups = groups;
@@ -80,6 +84,13 @@ final class ReplacementCleanup implements AutoCloseable {
     private void maybeRecreate(List<GroupId> lost) {
         if (missing == null) {
             missing = streams.tryFindMissing(lost, groups, directory.node()).orElse(null);
+            if (missing != null) {
+                foundMillis = System.currentTimeMillis();
+                // Before the streams exist again, after which nothing would show that they were lost.
+                for (GroupId group : lost) {
+                    losses.onStreamsLost(RecreationReport.done(group, missing, foundMillis));
+                }
+            }
         }
         List<StreamRef> found = missing;
         if (found == null || !streams.tryRecreate(lost)) {
@@ -89,9 +100,8 @@ final class ReplacementCleanup implements AutoCloseable {
                 "The messages and consumers of stream {} are lost; it restarts empty in Raft group {}",
                 stream.name(),
                 stream.group()));
-        long now = System.currentTimeMillis();
         reports = lost.stream()
-                .map(group -> RecreationReport.done(group, found, now))
+                .map(group -> RecreationReport.done(group, found, foundMillis))
                 .toList();
         directory.onStreamsRecreated();
     }

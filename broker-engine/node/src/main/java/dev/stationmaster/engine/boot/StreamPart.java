@@ -7,6 +7,7 @@ import dev.stationmaster.engine.auth.SubjectSpaces.Home;
 import dev.stationmaster.engine.backup.RestoreApi;
 import dev.stationmaster.engine.backup.RestoreTargets;
 import dev.stationmaster.engine.contract.CertificateExpiry;
+import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.contract.NodeHealth.Finding;
 import dev.stationmaster.engine.deadletter.DeadLetterEnds;
 import dev.stationmaster.engine.deadletter.Resend;
@@ -102,6 +103,7 @@ final class StreamPart {
     private final Optional<ResentAcks> acks;
     private final HealthMonitor health;
     private final GroupReport report;
+    private final LossRecord losses;
     private final ReplacementCleanup cleanup;
     private final StepDownApi stepDowns = new StepDownApi();
 
@@ -148,6 +150,7 @@ final class StreamPart {
             Steps started)
             throws InterruptedException {
         this.config = config;
+        this.losses = new LossRecord(config.directory(), config.node());
         this.directory = directory;
         this.parts = parts;
         this.terms = parts.terms();
@@ -193,7 +196,7 @@ final class StreamPart {
                 groups().features(),
                 groups(),
                 (command, handler) -> groups().proposeRaw(GroupId.META, command, handler));
-        this.cleanup = new ReplacementCleanup(new NodeDirectory(config), recreation, groups());
+        this.cleanup = new ReplacementCleanup(new NodeDirectory(config), recreation, groups(), losses);
     }
 
     private static Supplier<Optional<CertificateExpiry>> watchCertificates(NodeConfig config) {
@@ -318,6 +321,7 @@ final class StreamPart {
             known.put("featureLevelSupported", FeatureLevel.SUPPORTED);
             known.put("copyProblems", copyProblems());
             known.put("recreations", cleanup.reports());
+            known.put("losses", losses.losses());
             resend.ifPresent(letters -> known.put("deadLetters", figures(letters)));
             return known;
         };
@@ -383,7 +387,18 @@ final class StreamPart {
     private void monitorHealth() {
         FollowerReports reports = first.followerReports();
         reports.serve(groups().peers());
-        started.add("health monitor", health.start(groups().idle(), assessed -> reports.send(assessed, groups())));
+        started.add("health monitor", health.start(groups().idle(), assessed -> {
+            reports.send(assessed, groups());
+            recordLosses(assessed);
+        }));
+    }
+
+    private void recordLosses(NodeHealth assessed) {
+        if (assessed.total(NodeHealth.Replica::lostMessages) > 0) {
+            long now = System.currentTimeMillis();
+            groups().status().forEach(held -> losses.onRepairStatus(held.group().name(), held.repair(), now));
+        }
+        losses.maybeSave();
     }
 
     /// What keeps this node from being healthy, beside its replicas and its disk.

@@ -83,6 +83,14 @@ class DiskReplacementTest {
         try (Connection connection = cluster.connect(3)) {
             assertThat(publish(connection, REPLICATED, "second")).isEqualTo(2);
         }
+        try (Connection connection = cluster.connectAsRoot(3)) {
+            JsonNode reply = eventually()
+                    .until(
+                            () -> requestCluster(connection),
+                            found -> !found.get("losses").isEmpty());
+            assertThat(reply.at("/losses/0/kind").asString()).isEqualTo("recreated-streams");
+            assertThat(reply.at("/losses/0/streams/0").asString()).isIn(SINGLES);
+        }
     }
 
     @Test
@@ -164,14 +172,18 @@ class DiskReplacementTest {
         });
     }
 
+    private static JsonNode requestCluster(Connection connection) throws InterruptedException {
+        return new JsonMapper()
+                .readTree(connection
+                        .request("$SM.API.CLUSTER", new byte[0], Duration.ofSeconds(5))
+                        .getData());
+    }
+
     /// The streams that the nodes report as lost, once all have checked theirs.
     private static List<String> awaitRecreated(Connection connection) {
         JsonNode reply = eventually()
                 .until(
-                        () -> new JsonMapper()
-                                .readTree(connection
-                                        .request("$SM.API.CLUSTER", new byte[0], Duration.ofSeconds(5))
-                                        .getData()),
+                        () -> requestCluster(connection),
                         found -> found.get("missing").isEmpty()
                                 && found.findValues("atMillis").stream().allMatch(time -> time.asLong() > 0));
         return reply.findValues("recreations").stream()

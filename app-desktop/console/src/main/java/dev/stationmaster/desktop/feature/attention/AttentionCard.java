@@ -19,6 +19,7 @@ import dev.stationmaster.desktop.shell.ClusterPageExtension;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.gateway.contract.AttentionView;
+import dev.stationmaster.gateway.contract.AttentionView.Expected;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ public final class AttentionCard implements ClusterPageExtension {
     private final Drawing noteDrawing = new Drawing();
     private final Card card;
     private Map<Object, AttentionRow> rowsByKey = Map.of();
+    private boolean areMarksShown;
 
     public AttentionCard(Desk desk, Lifetime life, AttentionModel model, Remedies remedies, Clock clock) {
         this.desk = desk;
@@ -126,6 +128,7 @@ public final class AttentionCard implements ClusterPageExtension {
                         .show(AttentionText.more(item.kind(), view.moreAfter(i)), "");
             }
         }
+        showMarks(view.expected(), next);
         rowsByKey = next;
         List<AttentionRow> ordered = List.copyOf(next.values());
         if (!rows.getChildren().equals(ordered)) {
@@ -134,6 +137,32 @@ public final class AttentionCard implements ClusterPageExtension {
         for (AttentionRow row : ordered) {
             row.setLast(row.equals(ordered.getLast()) && view.unchecked().isEmpty());
         }
+    }
+
+    /// One row that counts the marks, and on request one for each.
+    private void showMarks(List<Expected> marks, Map<Object, AttentionRow> next) {
+        if (marks.isEmpty()) {
+            return;
+        }
+        Remedy toggle =
+                new Remedy("toggle", t(areMarksShown ? "attention.expected.hide" : "attention.expected.show"), () -> {
+                    areMarksShown = !areMarksShown;
+                    show(model.state());
+                });
+        row(areMarksShown, next, () -> new AttentionRow("attention-marks", AttentionView.INFO, List.of(toggle)))
+                .show(t("attention.expected", marks.size()), "");
+        for (Expected mark : areMarksShown ? marks : List.<Expected>of()) {
+            Remedy remove = new Remedy(
+                    "remove",
+                    t("attention.expected.remove"),
+                    () -> setExpected(mark, false, "attention.expected.removed"));
+            row(mark, next, () -> new AttentionRow("attention-mark", AttentionView.INFO, List.of(remove)))
+                    .show(AttentionText.mark(mark), "");
+        }
+    }
+
+    private void setExpected(Expected mark, boolean isExpected, String doneKey) {
+        model.setExpected(mark, isExpected, () -> desk.notices().done(t(doneKey)), desk.notices()::failed);
     }
 
     private AttentionRow row(Object key, Map<Object, AttentionRow> next, Supplier<AttentionRow> create) {
@@ -148,6 +177,12 @@ public final class AttentionCard implements ClusterPageExtension {
                     t("attention.dismiss"),
                     () -> model.dismiss(
                             item, () -> desk.notices().done(t("attention.dismissed")), desk.notices()::failed)));
+        }
+        if (item.details().expectable()) {
+            offered.add(new Remedy(
+                    "expect",
+                    t("attention.expect"),
+                    () -> setExpected(Expected.of(item), true, "attention.expect.done")));
         }
         return new AttentionRow("attention-" + item.kind(), item.severity(), offered);
     }

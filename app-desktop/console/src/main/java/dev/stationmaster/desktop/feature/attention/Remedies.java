@@ -65,6 +65,14 @@ public final class Remedies {
                 remedies.add(open("users", new Place.Users()));
             }
             case AttentionView.SINGLE_REPLICA -> remedies.add(replicas());
+            case AttentionView.QUORUM_LOST,
+                    AttentionView.NODE_DOWN,
+                    AttentionView.NODE_DEGRADED,
+                    AttentionView.DATABASE -> {
+                if (desk.session().rights().manages()) {
+                    remedies.add(open("doctor", new Place.Logs("", 0)));
+                }
+            }
             default -> {
                 if (!item.station().isEmpty()) {
                     remedies.add(subject(item));

@@ -5,11 +5,10 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.shell.ShellModel;
-import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.Quorum;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntPredicate;
 
 /// Predicts what becomes unavailable if a node is stopped or killed now.
 final class NodeOutage {
@@ -51,22 +50,18 @@ final class NodeOutage {
         return sentences.isEmpty() ? t("cluster.outage.none") : String.join(" ", sentences);
     }
 
+    /// A replica that is behind catches up, and then completes the quorum.
     private boolean losesQuorum(List<ClusterView.Member> members) {
-        return hasQuorum(members, _ -> true) && !hasQuorum(members, id -> id != node);
-    }
-
-    /// Counts the replicas on running nodes: one that is behind catches up, and then completes the quorum.
-    private boolean hasQuorum(List<ClusterView.Member> members, IntPredicate remains) {
-        long available = members.stream()
-                .filter(member -> remains.test(member.node()) && serves(member))
-                .count();
-        return 2 * available > members.size();
+        Quorum quorum = Quorum.of(members, ClusterView.Member::node, this::vote);
+        return quorum.canVote() && !quorum.without(node).canVote();
     }
 
     /// The supervisor reports the end of a node before its Raft groups do.
-    private boolean serves(ClusterView.Member member) {
-        return !member.state().equals("down")
-                && !member.replica().equals(NodeHealth.Replica.STOPPED)
+    private Quorum.State vote(ClusterView.Member member) {
+        boolean serves = !member.state().equals("down")
                 && view.nodes().stream().anyMatch(one -> one.id() == member.node() && NodeCard.serves(one));
+        return serves
+                ? Quorum.State.of(Boolean.TRUE.equals(member.inSync()), member.replica())
+                : Quorum.State.NOT_VOTING;
     }
 }

@@ -82,7 +82,7 @@ class AttentionCardTest {
                 .isSameAs(button);
 
         show(() -> PreviewAttention.NONE);
-        assertThat(texts("#attention")).containsExactly("No problems with groups, schemas, dead letters or clients.");
+        assertThat(texts("#attention")).containsExactly("No problems need attention.");
         assertThat(texts("#nav-groups")).doesNotContain("4", "0");
     }
 

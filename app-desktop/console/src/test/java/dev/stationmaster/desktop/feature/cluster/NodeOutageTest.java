@@ -26,6 +26,19 @@ class NodeOutageTest {
     }
 
     @Test
+    void aRecoveringReplicaDoesNotCompleteTheRemainingMajority() {
+        ClusterView view = ClusterViews.edited(json -> json.withArray("/partitions/3/members")
+                .forEach(member -> {
+                    if (member.get("node").asInt() == 3) {
+                        member.withObject("").put("replica", "recovering").put("inSync", false);
+                    }
+                }));
+
+        assertThat(describe(view, 1)).endsWith("until the node is back: payments.");
+        assertThat(describe(view, 3)).isEqualTo("No station becomes unavailable.");
+    }
+
+    @Test
     void nothingIsPromisedWithoutACurrentViewOfThePartitions() {
         assertThat(describe(ClusterViews.inState("unknown"), 1)).contains("is unknown");
         assertThat(describe(ClusterViews.inState("healthy").brief(), 1)).contains("is unknown");

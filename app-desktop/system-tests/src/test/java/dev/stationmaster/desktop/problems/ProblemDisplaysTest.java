@@ -1,0 +1,246 @@
+package dev.stationmaster.desktop.problems;
+
+import static dev.stationmaster.desktop.problems.ScriptedCluster.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import dev.stationmaster.desktop.cli.StatusDisplay;
+import dev.stationmaster.desktop.doctor.Check;
+import dev.stationmaster.desktop.doctor.Finding;
+import dev.stationmaster.desktop.doctor.RemoteDoctor;
+import dev.stationmaster.desktop.i18n.AttentionText;
+import dev.stationmaster.desktop.tray.TrayDisplay;
+import dev.stationmaster.engine.contract.DataLoss;
+import dev.stationmaster.engine.contract.ExchangeRequests;
+import dev.stationmaster.engine.contract.RejectionsReply;
+import dev.stationmaster.gateway.attention.AttentionCheck;
+import dev.stationmaster.gateway.contract.AttentionView;
+import dev.stationmaster.gateway.contract.AttentionView.Expected;
+import dev.stationmaster.gateway.contract.ClosedConnectionsView;
+import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.Diagnosis;
+import dev.stationmaster.gateway.contract.Notice;
+import dev.stationmaster.gateway.contract.RemovalCounts;
+import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.contract.UnreadExpiry;
+import dev.stationmaster.gateway.contract.UnreadRemovals;
+import dev.stationmaster.gateway.export.MetricsDisplay;
+import dev.stationmaster.gateway.notify.WebhookDisplay;
+import dev.stationmaster.metadata.MetadataStatus;
+import dev.stationmaster.testing.ProductClasses;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/// Raises each kind of problem through its check, and finds it on each display, beginning and ending once.
+class ProblemDisplaysTest {
+    /// Where a kind is not notified from the list.
+    private enum Exemption {
+        NONE,
+        /// Its webhook notices count dead letters or removals, or follow the webhook's lag threshold.
+        OWN_WEBHOOK_NOTICES,
+        /// The same, and it comes and goes too often for the tray.
+        OWN_WEBHOOK_NOTICES_AND_NO_TRAY,
+        /// Its severity is `info`, so nobody is notified.
+        INFO
+    }
+
+    /// @param words that every display has for it
+    private record Row(String kind, String words, Exemption exemption, Consumer<ScriptedCluster> raise) {
+        @Override
+        public String toString() {
+            return kind;
+        }
+    }
+
+    private static final List<Row> ROWS = List.of(
+            new Row("lost-messages", "Lost 2 messages", Exemption.NONE, c -> c.losses.add(loss("lost-messages"))),
+            new Row(
+                    "recreated-streams",
+                    "Restarted empty: station orders",
+                    Exemption.NONE,
+                    c -> c.losses.add(loss("recreated-streams"))),
+            new Row("diverged-replica", "on node 2 differed", Exemption.NONE, c -> c.divergedCopies.add("diverged-1")),
+            new Row("quorum-lost", "orders is unavailable", Exemption.NONE, c -> c.hasQuorum = false),
+            new Row("node-down", "Node 3 is down", Exemption.NONE, c -> c.thirdNode = "killed"),
+            new Row("node-degraded", "Node 3 is degraded", Exemption.NONE, c -> c.thirdNode = "degraded"),
+            new Row(
+                    "database",
+                    "database is unavailable",
+                    Exemption.NONE,
+                    c -> c.database = new MetadataStatus.Unavailable("timeout")),
+            new Row(
+                    "dropped-messages",
+                    "Exchange shop dropped 7",
+                    Exemption.NONE,
+                    c -> c.drops.add(new ExchangeRequests.Drop("/", "shop", "shop", "key", 7, NOW, NOW, "shop"))),
+            new Row(
+                    "refused-clients",
+                    "7 client connections",
+                    Exemption.NONE,
+                    c -> c.refused.add(new ClosedConnectionsView.Row(
+                            1, true, "", "Wrong password", "nats", "shop", "", "", "10.0.0.5", 7, NOW, NOW))),
+            new Row(
+                    "expiring-backlog",
+                    "billing on orders is about to lose",
+                    Exemption.OWN_WEBHOOK_NOTICES,
+                    c -> c.billing = c.billing.withExpiry(new UnreadExpiry(40, NOW + 60_000, "messages", 1000))),
+            new Row(
+                    "removed-unread",
+                    "billing on orders lost",
+                    Exemption.OWN_WEBHOOK_NOTICES,
+                    c -> c.billing = c.billing.withRemovals(
+                            new UnreadRemovals(new RemovalCounts(1, 0, 0, 0, 0, 0, 0), NOW, false))),
+            new Row(
+                    "stuck-group",
+                    "billing on orders is stuck",
+                    Exemption.OWN_WEBHOOK_NOTICES,
+                    c -> c.billing = Diagnosis.of(Diagnosis.Kind.NO_MEMBER)),
+            new Row(
+                    "lagging-group",
+                    "billing on orders is behind",
+                    Exemption.OWN_WEBHOOK_NOTICES_AND_NO_TRAY,
+                    c -> c.billing = Diagnosis.of(Diagnosis.Kind.FALLING_BEHIND)),
+            new Row(
+                    "schema-rejections",
+                    "Schema order rejected 5",
+                    Exemption.OWN_WEBHOOK_NOTICES,
+                    c -> c.rejections.add(new RejectionsReply.Station("orders", 5, NOW, "shop"))),
+            new Row("dead-letters", "1 dead letter", Exemption.OWN_WEBHOOK_NOTICES, ScriptedCluster::addDeadLetter),
+            new Row("single-replica", "can stop 1 station", Exemption.INFO, c -> c.replicas = 1));
+
+    @TempDir
+    private Path directory;
+
+    private final TrayDisplay tray = new TrayDisplay();
+    private final MetricsDisplay metrics = new MetricsDisplay();
+
+    @Test
+    void everyKindHasARowAndEveryCheckIsInTheGateway() {
+        List<JavaClass> checks = ProductClasses.in("dev.stationmaster.gateway").stream()
+                .filter(type -> type.isAssignableTo(AttentionCheck.class) && !type.isInterface())
+                .toList();
+
+        assertThat(checks)
+                .allMatch(check -> check.getConstructorCallsToSelf().stream()
+                        .anyMatch(call -> call.getOriginOwner().getSimpleName().equals("Sites")))
+                .extracting(JavaClass::getName)
+                .containsExactlyInAnyOrderElementsOf(new ScriptedCluster()
+                        .checks().stream()
+                                .map(check -> check.getClass().getName())
+                                .toList());
+        assertThat(ROWS)
+                .extracting(Row::kind)
+                .containsExactlyInAnyOrderElementsOf(
+                        new ScriptedCluster().list().kinds());
+    }
+
+    @ParameterizedTest
+    @FieldSource("ROWS")
+    void aProblemBeginsAndEndsOnceOnEachDisplay(Row row) throws IOException {
+        ScriptedCluster healthy = new ScriptedCluster();
+        assertNothingIsListed(healthy);
+        assertNotified(row, healthy, false, false);
+
+        ScriptedCluster troubled = new ScriptedCluster();
+        row.raise().accept(troubled);
+        assertListed(row, troubled);
+        assertNotified(row, troubled, true, false);
+        assertNotified(row, troubled, false, false);
+
+        assertNothingIsListed(healthy);
+        assertNotified(row, healthy, true, true);
+        assertNotified(row, healthy, false, true);
+    }
+
+    @ParameterizedTest
+    @FieldSource("ROWS")
+    void anExpectedProblemIsOnNoDisplayUntilItsMarkIsRemoved(Row row) throws IOException {
+        ScriptedCluster cluster = new ScriptedCluster();
+        assertNotified(row, cluster, false, false);
+        row.raise().accept(cluster);
+        Expected mark = Expected.of(view(cluster).items().getFirst());
+
+        cluster.list().expect(mark, Rights.ROOT);
+        assertNothingIsListed(cluster);
+        assertNotified(row, cluster, false, false);
+        assertThat(StatusDisplay.of(view(cluster))).contains("1 problem is marked as expected: " + row.kind());
+
+        cluster.list().removeMark(mark, Rights.ROOT);
+        assertListed(row, cluster);
+    }
+
+    private void assertListed(Row row, ScriptedCluster cluster) throws IOException {
+        AttentionView view = view(cluster);
+        assertThat(view.items()).extracting(AttentionView.Item::kind).containsExactly(row.kind());
+        AttentionView.Item item = view.items().getFirst();
+        assertThat(item.details().remedy()).isNotEmpty();
+        assertThat(StatusDisplay.of(view)).contains(row.words());
+        assertThat(view.hasNoAlarm()).as("status --strict").isEqualTo(row.exemption() == Exemption.INFO);
+        assertThat(AttentionText.title(item)).as("console").contains(row.words());
+        assertThat(doctor(cluster).text()).contains(row.words());
+        assertThat(doctor(cluster).isProblem()).isEqualTo(row.exemption() != Exemption.INFO);
+        assertThat(metrics.scrape(cluster.picture(), view))
+                .containsExactly(
+                        "memphis_problems{kind=\"%s\",severity=\"%s\"} 1.0".formatted(row.kind(), item.severity()));
+    }
+
+    private void assertNothingIsListed(ScriptedCluster cluster) throws IOException {
+        AttentionView view = view(cluster);
+        assertThat(StatusDisplay.of(view)).startsWith("No problems");
+        assertThat(doctor(cluster).status()).isEqualTo(Finding.Status.OK);
+        assertThat(metrics.scrape(cluster.picture(), view)).isEmpty();
+    }
+
+    private void assertNotified(Row row, ScriptedCluster cluster, boolean hasChanged, boolean hasEnded) {
+        List<Notice> notices = WebhookDisplay.poll(cluster.list(), directory);
+        assertThat(notices)
+                .hasSize(hasChanged && row.exemption() == Exemption.NONE ? 1 : 0)
+                .allSatisfy(notice -> {
+                    assertThat(notice.problem().kind()).isEqualTo(row.kind());
+                    assertThat(notice.text()).contains(row.words());
+                    assertThat(notice.over()).isEqualTo(hasEnded);
+                });
+        boolean isInTray = row.exemption() == Exemption.NONE || row.exemption() == Exemption.OWN_WEBHOOK_NOTICES;
+        assertThat(tray.poll(view(cluster)).stream())
+                .hasSize(hasChanged && isInTray ? 1 : 0)
+                .allMatch(text -> text.contains(row.words()) && text.startsWith("Cleared") == hasEnded);
+    }
+
+    private static AttentionView view(ScriptedCluster cluster) {
+        return cluster.list().view(3, Rights.ROOT);
+    }
+
+    private static Finding doctor(ScriptedCluster cluster) {
+        ClusterView view = new ClusterView(
+                "",
+                "",
+                "",
+                0,
+                "",
+                "",
+                null,
+                cluster.nodes(),
+                List.of(),
+                List.of(),
+                List.of(),
+                new ClusterView.Totals(null, null, null, null),
+                List.of(),
+                0,
+                List.of());
+        return RemoteDoctor.findings(view, Optional.of(view(cluster))).stream()
+                .filter(finding -> finding.check() == Check.PROBLEMS)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static DataLoss loss(String kind) {
+        return new DataLoss(kind, 3, "r3-1", NOW, 2, List.of("orders$1"));
+    }
+}
