@@ -4,6 +4,7 @@ import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStatus;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -20,7 +21,7 @@ final class DatabasePing {
     /// the time of `status`.
     static boolean bundledResponds(int port, Duration timeout) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress("127.0.0.1", port), (int) timeout.toMillis());
+            socket.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), (int) timeout.toMillis());
             socket.setSoTimeout((int) timeout.toMillis());
             DataOutputStream request = new DataOutputStream(socket.getOutputStream());
             request.writeLong((long) SSL_REQUEST_BYTES << Integer.SIZE | SSL_REQUEST_CODE);
