@@ -40,7 +40,8 @@ final class ResentSubscription {
                 break;
             }
             List<Map.Entry<String, String>> headers = NatsHeaders.read(message);
-            // The broker appends its header after any of the same name that the message already had.
+            // A broker of an earlier release appends its header after any of the same name that the message already
+            // had.
             headers.reversed().stream()
                     .filter(header -> header.getKey().equals(ID_HEADER))
                     .map(Map.Entry::getValue)

@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
 /// reply subject, so that the SDK acknowledges them by id. One large letter is in memory at a time.
 /// Called on threads that may block.
 public final class Resend {
+    private static final Set<String> REPLACED_HEADERS =
+            Set.of("$memphis_producedBy", "producedBy", "$memphis_pm_id", "$memphis_pm_cg_name");
+
     private static final Logger LOG = LoggerFactory.getLogger(Resend.class);
     private static final String PREFIX = "$memphis_dls_";
 
@@ -120,8 +123,8 @@ public final class Resend {
         List<Header> headers = new ArrayList<>();
         ResentHeaders.edit(stored, edits)
                 .forEach(header -> headers.add(new Header(header.getKey(), header.getValue())));
-        headers.removeIf(header ->
-                header.name().equals("$memphis_producedBy") || header.name().equals("producedBy"));
+        // A message that was republished from an earlier resend has its ID, and clients acknowledge the first.
+        headers.removeIf(header -> REPLACED_HEADERS.contains(header.name()));
         headers.add(new Header("$memphis_pm_id", Long.toString(letter.id())));
         headers.add(new Header("$memphis_pm_cg_name", group));
         headers.add(new Header("$memphis_producedBy", "$memphis_dls"));

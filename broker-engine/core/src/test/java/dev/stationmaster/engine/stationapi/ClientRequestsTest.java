@@ -263,7 +263,7 @@ class ClientRequestsTest {
                 "{\"name\":\"orders.x\",\"partitions_number\":1,\"username\":\"root\",\"dls_station\":\"dead\","
                         + "\"dls_configuration\":{\"poison\":true}}");
         world.ask(CONSUMER, member("c", "My.Group", ",\"max_msg_deliveries\":1"));
-        world.store("orders#x$1", "p1", "body");
+        world.store("orders#x$1", "p1\r\n$memphis_pm_id: 987654", "body");
         world.tell("$JS.API.CONSUMER.MSG.NEXT.orders#x$1.my#group", "");
         world.router.publish(
                 new dev.stationmaster.engine.message.Message(
@@ -294,7 +294,7 @@ class ClientRequestsTest {
                 .contains("$memphis_pm_id: " + letter.id())
                 .contains("$memphis_pm_cg_name: my.group")
                 .contains("$memphis_producedBy: $memphis_dls")
-                .doesNotContain("p1");
+                .doesNotContain("p1", "987654");
         assertThat(world.router.take("$memphis_dls_orders#x_my#group")).hasSize(1);
         assertThat(world.ask("$SM.API.DLS.RESEND", wish))
                 .as("the same wish, told again")
