@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /// Raises each kind of problem through its check, and finds it on each display, beginning and ending once.
 class ProblemDisplaysTest {
     /// Where a kind is not notified from the list.
-    private enum Exemption {
+    enum Exemption {
         NONE,
         /// Its webhook notices count dead letters or removals, or follow the webhook's lag threshold.
         OWN_WEBHOOK_NOTICES,
@@ -52,7 +52,7 @@ class ProblemDisplaysTest {
     }
 
     /// @param words that every display has for it
-    private record Row(String kind, String words, Exemption exemption, Consumer<ScriptedCluster> raise) {
+    record Row(String kind, String words, Exemption exemption, Consumer<ScriptedCluster> raise) {
         @Override
         public String toString() {
             return kind;
