@@ -202,6 +202,14 @@ final class ConsumerSteps {
         if (held.isEmpty() && consumed.isEmpty()) {
             return false;
         }
+        // A requeue can overflow a queue, and RabbitMQ may still send its dead letters to the closing channel.
+        boolean feedsItself = !state.queues(queue -> queue.isLimited()
+                        && consumed.contains(queue.deadLetterQueue())
+                        && held.stream().anyMatch(message -> message.queue().equals(queue.name())))
+                .isEmpty();
+        if (feedsItself) {
+            return false;
+        }
         // Only a queue's consumer count shows that the broker has noticed a closed socket.
         boolean isObservable = held.stream().allMatch(message -> consumed.contains(message.queue()));
         switch (choices.between(0, isObservable ? 2 : 1)) {

@@ -133,7 +133,8 @@ class AmqpExpiryFaultsTest {
         try (Connection connection = connect(0)) {
             Channel channel = connection.createChannel();
             long count = channel.messageCount(QUEUES.getLast());
-            Clients.Inbox inbox = Clients.consume(channel, QUEUES.getLast());
+            // A slow run publishes more than the 65,535 messages that a consumer may leave unacknowledged.
+            Clients.Inbox inbox = Clients.consume(channel, QUEUES.getLast(), true);
             List<String> arrived = new ArrayList<>();
             while (arrived.size() < count) {
                 arrived.add(inbox.nextText());
