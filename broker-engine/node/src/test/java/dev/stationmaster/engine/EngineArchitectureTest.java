@@ -73,6 +73,7 @@ class EngineArchitectureTest {
             "time",
             "metrics",
             "contract",
+            "amqpcodec",
             "input",
             "worker");
 
@@ -146,6 +147,7 @@ class EngineArchitectureTest {
                         "protocolserver",
                         "mqtt",
                         "amqp",
+                        "amqpcodec",
                         "grpc"))))
                 .and()
                 .doNotHaveSimpleName("NatsArchiveWriter") // uses only the Snappy codec
@@ -170,6 +172,7 @@ class EngineArchitectureTest {
                 "message",
                 "subject",
                 "contract",
+                "amqpcodec",
                 "time",
                 "input");
         noClasses()

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.contract;
 
+import dev.stationmaster.engine.amqpcodec.FieldValue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -104,7 +105,7 @@ public final class ResentHeaders {
         Map<String, String> lines = new LinkedHashMap<>();
         envelope.headers().forEach((name, value) -> {
             if (isName(name) && !isInternal(name) && !envelope.isProperty(name) && !copied.contains(name)) {
-                lines.put(name, AmqpProperties.text(value.toJson()));
+                lines.put(name, AmqpProperties.text(AmqpJson.toJson(value)));
             }
         });
         return lines;
@@ -131,13 +132,15 @@ public final class ResentHeaders {
 
     private static boolean hasText(AmqpEnvelope envelope, String name, String text) {
         return envelope.property(name)
-                .or(() -> Optional.ofNullable(envelope.headers().get(name)).flatMap(AmqpValue::text))
+                .or(() -> Optional.ofNullable(envelope.headers().get(name)).flatMap(FieldValue::text))
                 .equals(Optional.of(text));
     }
 
     /// A line is JSON unless the previous value was shown as plain text.
-    private static @Nullable Object parse(String line, @Nullable AmqpValue previous) {
-        if (previous != null && previous.toJson() instanceof String text && text.equals(AmqpProperties.text(text))) {
+    private static @Nullable Object parse(String line, @Nullable FieldValue previous) {
+        if (previous != null
+                && AmqpJson.toJson(previous) instanceof String text
+                && text.equals(AmqpProperties.text(text))) {
             return line;
         }
         try {

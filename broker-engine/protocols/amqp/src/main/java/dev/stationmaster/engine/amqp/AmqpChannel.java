@@ -2,6 +2,8 @@ package dev.stationmaster.engine.amqp;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Method;
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.WireFormat;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.stationclient.Settlement;
 import io.netty.buffer.ByteBuf;

@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.amqpcodec.AmqpSyntaxException;
+import dev.stationmaster.engine.amqpcodec.WireFormat;
 import dev.stationmaster.engine.session.ProtocolMeters.Refusal;
 import dev.stationmaster.engine.stationclient.StationException;
 import java.util.Optional;
@@ -59,6 +61,9 @@ final class AmqpException extends RuntimeException {
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof AmqpException known) {
             return known;
+        }
+        if (cause instanceof AmqpSyntaxException invalid) {
+            return new AmqpException(ReplyCode.SYNTAX_ERROR, String.valueOf(invalid.getMessage()), invalid.isLimit());
         }
         if (cause instanceof StationException refused) {
             return of(refused.kind(), String.valueOf(refused.getMessage()));

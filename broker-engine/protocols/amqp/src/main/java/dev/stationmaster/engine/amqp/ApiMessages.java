@@ -1,6 +1,9 @@
 package dev.stationmaster.engine.amqp;
 
-import dev.stationmaster.engine.amqp.MessageProperties.Property;
+import dev.stationmaster.engine.amqpcodec.Envelope;
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.MessageProperties;
+import dev.stationmaster.engine.amqpcodec.MessageProperties.Property;
 import dev.stationmaster.engine.contract.ExchangeGraph;
 import dev.stationmaster.engine.contract.ExchangeMessage;
 import io.netty.buffer.ByteBuf;

@@ -1,5 +1,8 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.FieldValue;
+import dev.stationmaster.engine.amqpcodec.WireFormat;
 import java.util.List;
 import java.util.Optional;
 

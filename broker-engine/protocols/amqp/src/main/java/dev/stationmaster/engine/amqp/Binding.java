@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.FieldValue;
 import java.util.Map;
 import java.util.Set;
 

@@ -2,6 +2,9 @@ package dev.stationmaster.engine.amqp;
 
 import com.rabbitmq.client.AMQP;
 import dev.stationmaster.engine.amqp.UnackedDeliveries.Unacked;
+import dev.stationmaster.engine.amqpcodec.Envelope;
+import dev.stationmaster.engine.amqpcodec.FieldValue;
+import dev.stationmaster.engine.amqpcodec.MessageProperties;
 import dev.stationmaster.engine.stationclient.Credit;
 import dev.stationmaster.engine.stationclient.Delivery;
 import dev.stationmaster.engine.stationclient.Settlement;

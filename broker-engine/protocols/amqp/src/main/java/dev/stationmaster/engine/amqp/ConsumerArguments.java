@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.amqpcodec.FieldTable;
 import java.util.List;
 
 /// The arguments of `basic.consume` that have an effect.

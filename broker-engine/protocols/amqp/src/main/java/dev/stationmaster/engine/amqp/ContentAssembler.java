@@ -1,5 +1,8 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.amqpcodec.Envelope;
+import dev.stationmaster.engine.amqpcodec.MessageProperties;
+import dev.stationmaster.engine.amqpcodec.WireFormat;
 import dev.stationmaster.engine.net.ReassemblyBudget;
 import dev.stationmaster.engine.stationclient.MessageHeaders;
 import io.netty.buffer.ByteBuf;

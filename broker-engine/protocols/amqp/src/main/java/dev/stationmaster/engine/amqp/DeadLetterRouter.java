@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.amqpcodec.Envelope;
 import dev.stationmaster.engine.message.QueuePolicy.EvictionReason;
 import dev.stationmaster.engine.stationclient.EvictedMessages;
 import dev.stationmaster.engine.stationclient.EvictedMessages.Result;

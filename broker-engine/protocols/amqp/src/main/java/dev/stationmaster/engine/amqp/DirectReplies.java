@@ -1,6 +1,8 @@
 package dev.stationmaster.engine.amqp;
 
 import com.rabbitmq.client.AMQP;
+import dev.stationmaster.engine.amqpcodec.Envelope;
+import dev.stationmaster.engine.amqpcodec.WireFormat;
 import dev.stationmaster.engine.session.ProtocolMeters.Refusal;
 import dev.stationmaster.engine.stationclient.ReplyInboxes;
 import io.netty.buffer.ByteBuf;

@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.amqpcodec.AmqpSyntaxException;
+import dev.stationmaster.engine.amqpcodec.Envelope;
 import dev.stationmaster.engine.contract.ExchangeGraph;
 import dev.stationmaster.engine.contract.ExchangeRequests;
 import dev.stationmaster.engine.contract.ExchangeRequests.Drop;
@@ -48,12 +50,12 @@ final class ExchangeApi {
         return request -> {
             try {
                 return handler.apply(request);
-            } catch (AmqpException e) {
+            } catch (AmqpException | AmqpSyntaxException e) {
                 return Map.of(
                         "error",
                         VirtualHost.withLocalNames(String.valueOf(e.getMessage())),
                         "replyCode",
-                        e.code().number());
+                        AmqpException.of(e).code().number());
             }
         };
     }

@@ -1,6 +1,8 @@
 package dev.stationmaster.engine.amqp;
 
 import com.rabbitmq.client.AMQP;
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.FieldValue;
 import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.StationClient;
 import java.util.Map;

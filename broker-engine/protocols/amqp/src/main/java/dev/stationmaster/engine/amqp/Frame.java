@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.amqpcodec.WireFormat;
 import io.netty.buffer.ByteBuf;
 
 /// One frame. Its payload is a view of the [FrameReader]'s buffer, valid until that is next changed.

@@ -2,6 +2,8 @@ package dev.stationmaster.engine.amqp;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Method;
+import dev.stationmaster.engine.amqpcodec.Envelope;
+import dev.stationmaster.engine.amqpcodec.WireFormat;
 import dev.stationmaster.engine.stationclient.Delivery;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;

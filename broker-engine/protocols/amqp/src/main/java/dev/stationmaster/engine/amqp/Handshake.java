@@ -2,6 +2,9 @@ package dev.stationmaster.engine.amqp;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Method;
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.FieldValue;
+import dev.stationmaster.engine.amqpcodec.WireFormat;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.session.ProtocolConnection;
 import dev.stationmaster.engine.stationclient.StationServices;

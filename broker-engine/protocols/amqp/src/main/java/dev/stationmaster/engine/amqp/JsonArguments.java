@@ -1,5 +1,9 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.amqpcodec.AmqpSyntaxException;
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.FieldValue;
+import dev.stationmaster.engine.amqpcodec.WireFormat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -14,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// Converts argument tables to and from the values of a definitions file.
 final class JsonArguments {
     private static final String ENCODED = "base64";
-    private static final FieldValue TRUE = FieldValue.read(Unpooled.wrappedBuffer(new byte[] {'t', 1}));
-    private static final FieldValue FALSE = FieldValue.read(Unpooled.wrappedBuffer(new byte[] {'t', 0}));
-    private static final FieldValue VOID = FieldValue.read(Unpooled.wrappedBuffer(new byte[] {'V'}));
 
     private JsonArguments() {}
 
@@ -31,7 +32,7 @@ final class JsonArguments {
         if (value.integer().isPresent()) {
             return value.integer().getAsLong();
         }
-        if (value.equals(TRUE) || value.equals(FALSE)) {
+        if (value.equals(FieldValue.of(value.isTrue()))) {
             return value.isTrue();
         }
         Optional<String> text =
@@ -58,33 +59,25 @@ final class JsonArguments {
         return switch (json) {
             case String text -> FieldValue.of(text);
             case Integer number -> FieldValue.of(number.longValue());
-            case Long number -> FieldValue.of(number);
-            case Boolean flag -> flag ? TRUE : FALSE;
-            case Double number ->
-                FieldValue.read(Unpooled.buffer().writeByte('d').writeDouble(number));
+            case Long number -> FieldValue.of(number.longValue());
+            case Boolean flag -> FieldValue.of(flag.booleanValue());
+            case Double number -> FieldValue.of(number.doubleValue());
             case List<?> list ->
-                checked(FieldValue.of(
-                        list.stream().map(item -> toValue(name, item)).toList()));
+                FieldValue.of(list.stream().map(item -> toValue(name, item)).toList())
+                        .requireValid();
             case Map<?, ?> map when map.get(ENCODED) instanceof String encoded -> decode(name, encoded);
-            case Map<?, ?> map -> checked(FieldValue.of(toTable(map)));
-            case null -> VOID;
+            case Map<?, ?> map -> FieldValue.of(toTable(map)).requireValid();
+            case null -> FieldValue.VOID;
             default ->
                 throw AmqpException.precondition(
                         "argument '" + name + "' must be an integer of at most 64 bits, but is " + json);
         };
     }
 
-    /// Reading enforces the limit on nesting, without which a stored record could not be read again.
-    private static FieldValue checked(FieldValue nested) {
-        ByteBuf encoded = Unpooled.buffer();
-        nested.writeTo(encoded);
-        return FieldValue.read(encoded);
-    }
-
     private static FieldValue decode(String name, String encoded) {
         try {
             return FieldValue.read(Unpooled.wrappedBuffer(Base64.getDecoder().decode(encoded)));
-        } catch (IllegalArgumentException | AmqpException _) {
+        } catch (IllegalArgumentException | AmqpSyntaxException _) {
             throw AmqpException.precondition("argument '" + name + "' is not an AMQP field value in Base64");
         }
     }

@@ -1,6 +1,11 @@
 package dev.stationmaster.engine.amqp;
 
-import dev.stationmaster.engine.amqp.MessageProperties.Property;
+import dev.stationmaster.engine.amqpcodec.Envelope;
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.FieldValue;
+import dev.stationmaster.engine.amqpcodec.MessageProperties;
+import dev.stationmaster.engine.amqpcodec.MessageProperties.Property;
+import dev.stationmaster.engine.amqpcodec.WireFormat;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.stationclient.MessageHeaders;
 import dev.stationmaster.engine.stationclient.StationMessage;

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import com.rabbitmq.client.AMQP;
+import dev.stationmaster.engine.amqpcodec.WireFormat;
 import dev.stationmaster.engine.stationclient.StationClient;
 
 /// Holds back a connection's next publish while the broker cannot take it, and sends `connection.blocked` if that

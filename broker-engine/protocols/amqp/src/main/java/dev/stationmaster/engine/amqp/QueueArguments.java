@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.FieldValue;
 import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.engine.message.QueuePolicy;
 import dev.stationmaster.engine.message.QueuePolicy.Overflow;

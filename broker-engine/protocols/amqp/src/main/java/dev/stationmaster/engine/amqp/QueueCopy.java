@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
-import dev.stationmaster.engine.amqp.MessageProperties.Property;
+import dev.stationmaster.engine.amqpcodec.MessageProperties;
+import dev.stationmaster.engine.amqpcodec.MessageProperties.Property;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.stationclient.Publication;
 import dev.stationmaster.engine.stationclient.PublishResult;

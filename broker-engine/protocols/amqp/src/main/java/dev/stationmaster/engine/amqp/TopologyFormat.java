@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.WireFormat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

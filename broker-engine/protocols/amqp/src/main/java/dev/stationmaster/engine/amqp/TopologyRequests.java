@@ -2,6 +2,7 @@ package dev.stationmaster.engine.amqp;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Method;
+import dev.stationmaster.engine.amqpcodec.FieldTable;
 import java.util.concurrent.CompletableFuture;
 
 /// Handles a channel's methods of the classes `exchange` and `queue`, and qualifies the names in them. Confined to the

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.amqpcodec.WireFormat;
 import java.util.regex.Pattern;
 
 /// A namespace of exchanges and queues. Inside the server, and in the records [Exchange], [Queue] and [Binding], their

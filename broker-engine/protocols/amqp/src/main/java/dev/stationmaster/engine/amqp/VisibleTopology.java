@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.FieldValue;
 import dev.stationmaster.engine.contract.ExchangeGraph;
 import dev.stationmaster.engine.contract.ExchangeGraph.ExchangeEdge;
 import dev.stationmaster.engine.contract.ExchangeGraph.ExchangeInfo;

@@ -2,6 +2,8 @@ package dev.stationmaster.engine.amqp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.FieldValue;
 import dev.stationmaster.testing.TestRun;
 import io.netty.buffer.Unpooled;
 import java.util.HashSet;

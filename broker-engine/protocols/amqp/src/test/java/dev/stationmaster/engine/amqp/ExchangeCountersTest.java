@@ -2,6 +2,7 @@ package dev.stationmaster.engine.amqp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.engine.amqpcodec.FieldTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

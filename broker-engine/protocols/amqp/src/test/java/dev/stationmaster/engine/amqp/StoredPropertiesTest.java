@@ -3,7 +3,11 @@ package dev.stationmaster.engine.amqp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.stationmaster.engine.amqp.MessageProperties.Property;
+import dev.stationmaster.engine.amqpcodec.Envelope;
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.FieldValue;
+import dev.stationmaster.engine.amqpcodec.MessageProperties;
+import dev.stationmaster.engine.amqpcodec.MessageProperties.Property;
 import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.engine.contract.HeaderEdit;
 import dev.stationmaster.engine.contract.ResentHeaders;

@@ -1,4 +1,4 @@
-package dev.stationmaster.engine.amqp;
+package dev.stationmaster.engine.amqpcodec;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -11,11 +11,11 @@ import java.util.TreeMap;
 /// An AMQP field table. Of fields with the same name the first counts. Immutable.
 ///
 /// @param fields in the order in which they were sent
-record FieldTable(Map<String, FieldValue> fields) {
-    static final FieldTable EMPTY = new FieldTable(Map.of());
+public record FieldTable(Map<String, FieldValue> fields) {
+    public static final FieldTable EMPTY = new FieldTable(Map.of());
 
     /// Reads the fields up to the end of the buffer, without the length before them.
-    static FieldTable parse(ByteBuf in) {
+    public static FieldTable parse(ByteBuf in) {
         if (!in.isReadable()) {
             return EMPTY;
         }
@@ -26,12 +26,12 @@ record FieldTable(Map<String, FieldValue> fields) {
         return new FieldTable(fields);
     }
 
-    static FieldTable parse(byte[] encoded) {
+    public static FieldTable parse(byte[] encoded) {
         return parse(Unpooled.wrappedBuffer(encoded));
     }
 
     /// The fields, without the length before them.
-    byte[] encode() {
+    public byte[] encode() {
         ByteBuf out = Unpooled.buffer();
         fields.forEach((name, value) -> {
             WireFormat.writeShortString(out, name);
@@ -40,28 +40,28 @@ record FieldTable(Map<String, FieldValue> fields) {
         return ByteBufUtil.getBytes(out);
     }
 
-    Optional<FieldValue> get(String name) {
+    public Optional<FieldValue> get(String name) {
         return Optional.ofNullable(fields.get(name));
     }
 
-    Optional<String> text(String name) {
+    public Optional<String> text(String name) {
         return get(name).flatMap(FieldValue::text);
     }
 
-    FieldTable with(String name, FieldValue value) {
+    public FieldTable with(String name, FieldValue value) {
         Map<String, FieldValue> changed = new LinkedHashMap<>(fields);
         changed.put(name, value);
         return new FieldTable(changed);
     }
 
-    FieldTable without(String name) {
+    public FieldTable without(String name) {
         Map<String, FieldValue> changed = new LinkedHashMap<>(fields);
         changed.remove(name);
         return new FieldTable(changed);
     }
 
     /// Sorted and with integers of one width, so that equivalent tables have the same encoding.
-    FieldTable normalized() {
+    public FieldTable normalized() {
         Map<String, FieldValue> sorted = new TreeMap<>();
         fields.forEach((name, value) -> sorted.put(name, value.normalized()));
         return new FieldTable(sorted);

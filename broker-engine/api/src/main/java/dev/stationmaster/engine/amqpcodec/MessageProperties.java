@@ -1,9 +1,10 @@
-package dev.stationmaster.engine.amqp;
+package dev.stationmaster.engine.amqpcodec;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -12,13 +13,13 @@ import java.util.Optional;
 
 /// The properties of a message as its content header holds them: a flag for each, then those that are present.
 /// Immutable.
-final class MessageProperties {
+public final class MessageProperties {
     private static final List<Property> ALL = List.of(Property.values());
 
     /// The lowest two flags stand for no property.
     private static final int UNDEFINED_FLAGS = 0b11;
 
-    static final MessageProperties NONE = parse(new byte[2]);
+    public static final MessageProperties NONE = parse(new byte[2]);
 
     private final byte[] encoded;
 
@@ -28,7 +29,7 @@ final class MessageProperties {
     private final FieldTable headers;
 
     /// In the order of the wire.
-    enum Property {
+    public enum Property {
         CONTENT_TYPE(15, 's'),
         CONTENT_ENCODING(14, 's'),
         HEADERS(13, 't'),
@@ -46,7 +47,7 @@ final class MessageProperties {
 
         private final int flag;
 
-        /// As in the signatures of [MethodCodec].
+        /// As in the signatures of `MethodCodec`.
         private final char type;
 
         Property(int bit, char type) {
@@ -61,12 +62,12 @@ final class MessageProperties {
         this.headers = headers;
     }
 
-    static MessageProperties parse(byte[] encoded) {
+    public static MessageProperties parse(byte[] encoded) {
         ByteBuf in = Unpooled.wrappedBuffer(encoded);
         WireFormat.require(in, 2);
         int flags = in.readUnsignedShort();
         if ((flags & UNDEFINED_FLAGS) != 0) {
-            throw AmqpException.syntax(
+            throw new AmqpSyntaxException(
                     "the property flags 0x" + Integer.toHexString(flags) + " name unknown properties");
         }
         Map<Property, byte[]> values = new EnumMap<>(Property.class);
@@ -89,32 +90,32 @@ final class MessageProperties {
     }
 
     /// Nobody may change the array.
-    byte[] encoded() {
+    public byte[] encoded() {
         return encoded;
     }
 
-    FieldTable headers() {
+    public FieldTable headers() {
         return headers;
     }
 
-    boolean has(Property property) {
+    public boolean has(Property property) {
         return values.containsKey(property);
     }
 
     /// A string property; empty if it is absent or not valid UTF-8.
-    Optional<String> text(Property property) {
+    public Optional<String> text(Property property) {
         byte[] value = values.get(property);
         return value == null ? Optional.empty() : WireFormat.text(value, 1, value.length - 1);
     }
 
     /// @param text fits a short string
-    MessageProperties withText(Property property, String text) {
+    public MessageProperties withText(Property property, String text) {
         ByteBuf value = Unpooled.buffer();
         WireFormat.writeShortString(value, text);
         return with(property, ByteBufUtil.getBytes(value), headers);
     }
 
-    MessageProperties withHeaders(FieldTable table) {
+    public MessageProperties withHeaders(FieldTable table) {
         byte[] fields = table.encode();
         return with(
                 Property.HEADERS,
@@ -125,14 +126,29 @@ final class MessageProperties {
                 table);
     }
 
+    /// A string property that is present, with a replacement character for bytes that are not valid UTF-8.
+    public String lossyText(Property property) {
+        byte[] value = values.getOrDefault(property, new byte[1]);
+        return new String(value, 1, value.length - 1, StandardCharsets.UTF_8);
+    }
+
+    /// The delivery mode, the priority or the timestamp; 0 if it is absent.
+    public long number(Property property) {
+        byte[] value = values.get(property);
+        return value == null
+                ? 0
+                : value.length == 1
+                        ? Byte.toUnsignedInt(value[0])
+                        : ByteBuffer.wrap(value).getLong();
+    }
+
     /// 0 if it is absent.
-    int priority() {
-        byte[] value = values.get(Property.PRIORITY);
-        return value == null ? 0 : Byte.toUnsignedInt(value[0]);
+    public int priority() {
+        return (int) number(Property.PRIORITY);
     }
 
     /// @param property not the headers
-    MessageProperties without(Property property) {
+    public MessageProperties without(Property property) {
         Map<Property, byte[]> changed = new EnumMap<>(values);
         changed.remove(property);
         return of(changed, headers);

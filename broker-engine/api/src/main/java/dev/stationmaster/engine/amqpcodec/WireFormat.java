@@ -1,4 +1,4 @@
-package dev.stationmaster.engine.amqp;
+package dev.stationmaster.engine.amqpcodec;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -7,31 +7,31 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /// AMQP's strings. The readers check each declared length against the bytes that are there.
-final class WireFormat {
-    static final int SHORT_STRING_BYTES_MAX = 255;
+public final class WireFormat {
+    public static final int SHORT_STRING_BYTES_MAX = 255;
 
     private WireFormat() {}
 
-    static void require(ByteBuf in, long bytes) {
+    public static void require(ByteBuf in, long bytes) {
         if (bytes > in.readableBytes()) {
-            throw AmqpException.syntax(
+            throw new AmqpSyntaxException(
                     "a field needs " + bytes + " bytes, but only " + in.readableBytes() + " are left");
         }
     }
 
-    static void requireEnd(ByteBuf in, String what) {
+    public static void requireEnd(ByteBuf in, String what) {
         if (in.isReadable()) {
-            throw AmqpException.syntax(in.readableBytes() + " bytes follow the last field of " + what);
+            throw new AmqpSyntaxException(in.readableBytes() + " bytes follow the last field of " + what);
         }
     }
 
-    static void skip(ByteBuf in, int bytes) {
+    public static void skip(ByteBuf in, int bytes) {
         require(in, bytes);
         in.skipBytes(bytes);
     }
 
     /// Reads a length of one byte.
-    static int readShortLength(ByteBuf in) {
+    public static int readShortLength(ByteBuf in) {
         require(in, 1);
         int length = in.readUnsignedByte();
         require(in, length);
@@ -39,25 +39,25 @@ final class WireFormat {
     }
 
     /// Reads a length of four bytes.
-    static int readLongLength(ByteBuf in) {
+    public static int readLongLength(ByteBuf in) {
         require(in, 4);
         long length = in.readUnsignedInt();
         require(in, length);
         return (int) length;
     }
 
-    static String readShortString(ByteBuf in) {
+    public static String readShortString(ByteBuf in) {
         int length = readShortLength(in);
         if (length == 0) {
             return "";
         }
         if (!ByteBufUtil.isText(in, in.readerIndex(), length, StandardCharsets.UTF_8)) {
-            throw AmqpException.syntax("a name or routing key is not valid UTF-8");
+            throw new AmqpSyntaxException("a name or routing key is not valid UTF-8");
         }
         return in.readString(length, StandardCharsets.UTF_8);
     }
 
-    static byte[] readBytes(ByteBuf in, int length) {
+    public static byte[] readBytes(ByteBuf in, int length) {
         require(in, length);
         byte[] bytes = new byte[length];
         in.readBytes(bytes);
@@ -65,17 +65,17 @@ final class WireFormat {
     }
 
     /// @param text fits, see [#isShort]
-    static void writeShortString(ByteBuf out, String text) {
+    public static void writeShortString(ByteBuf out, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         out.writeByte(bytes.length).writeBytes(bytes);
     }
 
-    static boolean isShort(String text) {
+    public static boolean isShort(String text) {
         return ByteBufUtil.utf8Bytes(text) <= SHORT_STRING_BYTES_MAX;
     }
 
     /// Cuts a text between two characters, so that it fits a short string.
-    static String shortened(String text) {
+    public static String shortened(String text) {
         if (isShort(text)) {
             return text;
         }
@@ -88,7 +88,7 @@ final class WireFormat {
     }
 
     /// Empty unless the bytes are valid UTF-8.
-    static Optional<String> text(byte[] bytes, int offset, int length) {
+    public static Optional<String> text(byte[] bytes, int offset, int length) {
         return ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes), offset, length, StandardCharsets.UTF_8)
                 ? Optional.of(new String(bytes, offset, length, StandardCharsets.UTF_8))
                 : Optional.empty();

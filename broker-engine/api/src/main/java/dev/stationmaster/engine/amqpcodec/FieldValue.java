@@ -1,4 +1,4 @@
-package dev.stationmaster.engine.amqp;
+package dev.stationmaster.engine.amqpcodec;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /// A value of a [FieldTable], kept as it was sent so that its type does not change on the way. The type tags are
 /// RabbitMQ's. Immutable.
-final class FieldValue {
-    static final int NESTING_MAX = 32;
+public final class FieldValue {
+    public static final int NESTING_MAX = 32;
+
+    public static final FieldValue VOID = new FieldValue(new byte[] {'V'});
 
     /// After the tag of a string, table or array comes its length.
     private static final int CONTENT_OFFSET = 5;
@@ -28,7 +30,7 @@ final class FieldValue {
         this.encoded = encoded;
     }
 
-    static FieldValue read(ByteBuf in) {
+    public static FieldValue read(ByteBuf in) {
         int start = in.readerIndex();
         skip(in, 1);
         return new FieldValue(ByteBufUtil.getBytes(in, start, in.readerIndex() - start));
@@ -46,14 +48,13 @@ final class FieldValue {
             case 'l', 'L', 'd', 'T' -> WireFormat.skip(in, 8);
             case 'S', 'x' -> in.skipBytes(WireFormat.readLongLength(in));
             case 'A', 'F' -> skipNested(in.readSlice(WireFormat.readLongLength(in)), tag == 'F', depth);
-            default -> throw AmqpException.syntax("unknown field type 0x" + Integer.toHexString(tag));
+            default -> throw new AmqpSyntaxException("unknown field type 0x" + Integer.toHexString(tag));
         }
     }
 
     private static void skipNested(ByteBuf content, boolean hasNames, int depth) {
         if (depth >= NESTING_MAX) {
-            throw AmqpException.limit(
-                    ReplyCode.SYNTAX_ERROR, "tables and arrays are nested more than " + NESTING_MAX + " deep");
+            throw AmqpSyntaxException.limit("tables and arrays are nested more than " + NESTING_MAX + " deep");
         }
         while (content.isReadable()) {
             if (hasNames) {
@@ -63,27 +64,46 @@ final class FieldValue {
         }
     }
 
-    static FieldValue of(String text) {
+    public static FieldValue of(String text) {
         return sized('S', text.getBytes(StandardCharsets.UTF_8));
     }
 
-    static FieldValue of(long number) {
+    public static FieldValue of(long number) {
         return new FieldValue(
                 ByteBuffer.allocate(9).put((byte) 'l').putLong(number).array());
     }
 
-    static FieldValue of(Instant time) {
+    public static FieldValue of(boolean flag) {
+        return of('t', new byte[] {(byte) (flag ? 1 : 0)});
+    }
+
+    public static FieldValue of(double number) {
+        return of('d', ByteBuffer.allocate(8).putDouble(number).array());
+    }
+
+    /// The inverse of [#tag] and [#bytes].
+    public static FieldValue of(char tag, byte[] bytes) {
+        return isSized(tag)
+                ? sized(tag, bytes)
+                : read(Unpooled.buffer().writeByte(tag).writeBytes(bytes));
+    }
+
+    private static boolean isSized(char tag) {
+        return "SxAF".indexOf(tag) >= 0;
+    }
+
+    public static FieldValue of(Instant time) {
         return new FieldValue(ByteBuffer.allocate(9)
                 .put((byte) 'T')
                 .putLong(time.getEpochSecond())
                 .array());
     }
 
-    static FieldValue of(FieldTable table) {
+    public static FieldValue of(FieldTable table) {
         return sized('F', table.encode());
     }
 
-    static FieldValue of(List<FieldValue> array) {
+    public static FieldValue of(List<FieldValue> array) {
         ByteBuf content = Unpooled.buffer();
         array.forEach(value -> value.writeTo(content));
         return sized('A', ByteBufUtil.getBytes(content));
@@ -97,31 +117,46 @@ final class FieldValue {
                 .array());
     }
 
-    void writeTo(ByteBuf out) {
+    /// Enforces the limit on nesting for a table or array that was built, so that it can be read again.
+    public FieldValue requireValid() {
+        skip(Unpooled.wrappedBuffer(encoded), 1);
+        return this;
+    }
+
+    public char tag() {
+        return (char) encoded[0];
+    }
+
+    /// The encoding without the tag and the length.
+    public byte[] bytes() {
+        return Arrays.copyOfRange(encoded, isSized(tag()) ? CONTENT_OFFSET : 1, encoded.length);
+    }
+
+    public void writeTo(ByteBuf out) {
         out.writeBytes(encoded);
     }
 
-    boolean isVoid() {
+    public boolean isVoid() {
         return encoded[0] == 'V';
     }
 
-    boolean isBoolean() {
+    public boolean isBoolean() {
         return encoded[0] == 't';
     }
 
-    boolean isTrue() {
+    public boolean isTrue() {
         return encoded[0] == 't' && encoded[1] != 0;
     }
 
     /// Empty unless it is a string of valid UTF-8.
-    Optional<String> text() {
+    public Optional<String> text() {
         return encoded[0] == 'S'
                 ? WireFormat.text(encoded, CONTENT_OFFSET, encoded.length - CONTENT_OFFSET)
                 : Optional.empty();
     }
 
     /// Empty unless it is an integer, of any width.
-    OptionalLong integer() {
+    public OptionalLong integer() {
         ByteBuffer value = ByteBuffer.wrap(encoded);
         return switch (encoded[0]) {
             case 'b' -> OptionalLong.of(value.get(1));
@@ -136,12 +171,12 @@ final class FieldValue {
     }
 
     /// Empty for other types.
-    FieldTable table() {
+    public FieldTable table() {
         return encoded[0] == 'F' ? FieldTable.parse(content()) : FieldTable.EMPTY;
     }
 
     /// Empty for other types.
-    List<FieldValue> array() {
+    public List<FieldValue> array() {
         List<FieldValue> values = new ArrayList<>();
         ByteBuf content = encoded[0] == 'A' ? content() : Unpooled.EMPTY_BUFFER;
         while (content.isReadable()) {
@@ -155,7 +190,7 @@ final class FieldValue {
     }
 
     /// Clients differ in the width that they choose for an integer, so that does not count.
-    FieldValue normalized() {
+    public FieldValue normalized() {
         OptionalLong number = integer();
         return number.isPresent() ? of(number.getAsLong()) : this;
     }

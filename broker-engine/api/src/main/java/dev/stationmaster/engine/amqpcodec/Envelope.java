@@ -1,4 +1,4 @@
-package dev.stationmaster.engine.amqp;
+package dev.stationmaster.engine.amqpcodec;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -10,16 +10,16 @@ import java.util.Optional;
 ///
 /// The header `sm-amqp` stores it as `version:u8 | exchange:shortstr | routing key:shortstr | properties`, where the
 /// version is 1 and the properties are those of the content header, unchanged.
-record Envelope(String exchange, String routingKey, MessageProperties properties) {
+public record Envelope(String exchange, String routingKey, MessageProperties properties) {
     private static final int VERSION = 1;
 
     /// Empty if the bytes are not valid: any NATS client can set the header.
-    static Optional<Envelope> decode(byte[] stored) {
+    public static Optional<Envelope> decode(byte[] stored) {
         return stored.length == 0 ? Optional.empty() : read(Unpooled.wrappedBuffer(stored), 0);
     }
 
     /// @param trailingBytes that follow it in the buffer
-    static Optional<Envelope> read(ByteBuf in, int trailingBytes) {
+    public static Optional<Envelope> read(ByteBuf in, int trailingBytes) {
         try {
             WireFormat.require(in, 1);
             if (in.readByte() != VERSION) {
@@ -30,12 +30,12 @@ record Envelope(String exchange, String routingKey, MessageProperties properties
             WireFormat.require(in, trailingBytes);
             byte[] properties = WireFormat.readBytes(in, in.readableBytes() - trailingBytes);
             return Optional.of(new Envelope(exchange, routingKey, MessageProperties.parse(properties)));
-        } catch (AmqpException _) {
+        } catch (AmqpSyntaxException _) {
             return Optional.empty();
         }
     }
 
-    byte[] encode() {
+    public byte[] encode() {
         byte[] source = exchange.getBytes(StandardCharsets.UTF_8);
         byte[] key = routingKey.getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(3 + source.length + key.length + properties.encoded().length)
@@ -48,7 +48,7 @@ record Envelope(String exchange, String routingKey, MessageProperties properties
                 .array();
     }
 
-    Envelope with(MessageProperties changed) {
+    public Envelope with(MessageProperties changed) {
         return new Envelope(exchange, routingKey, changed);
     }
 }
