@@ -216,8 +216,10 @@ class RestConsumeTest {
         String body = "{\"consumer_name\":\"c\",\"metadata\":true,\"batch_max_wait_time_ms\":100}";
         consume("again", body);
         produce("again", 1, "new");
-        List<Map.Entry<String, String>> headers =
-                List.of(Map.entry("$memphis_pm_id", "7"), Map.entry("$memphis_pm_cg_name", "rest-gateway"));
+        List<Map.Entry<String, String>> headers = List.of(
+                Map.entry("$memphis_pm_id", "of an earlier resend"),
+                Map.entry("$memphis_pm_id", "7"),
+                Map.entry("$memphis_pm_cg_name", "rest-gateway"));
         gateway.brokers
                 .groupMembers
                 .get("$memphis_dls_again.rest-gateway")

@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,10 +26,12 @@ public final class ResentLetters implements AutoCloseable {
 
     private final Deque<Delivery> waiting = new ArrayDeque<>();
     private final Subscribed subscription;
+    private final String group;
     private long bytes;
 
     ResentLetters(BrokerLink link, Name station, Name group) {
-        String subject = "$memphis_dls_" + station.internal() + "." + group.internal();
+        String subject = subject(station.internal(), group.internal());
+        this.group = group.internal();
         this.subscription = link.subscribe(subject, subject, this::add);
     }
 
@@ -39,20 +42,28 @@ public final class ResentLetters implements AutoCloseable {
                     letter.subject());
             return;
         }
-        bytes += letter.payload().length;
-        waiting.add(new Delivery(letter.subject(), ackSubject(letter), letter.headers(), letter.payload()));
+        idOf(letter.headers()).ifPresent(id -> {
+            bytes += letter.payload().length;
+            waiting.add(
+                    new Delivery(letter.subject(), ACKS + "/" + id + "/" + group, letter.headers(), letter.payload()));
+        });
     }
 
-    private static String ackSubject(Delivery letter) {
-        return ACKS + "/" + header(letter, "$memphis_pm_id") + "/" + header(letter, "$memphis_pm_cg_name");
+    /// The subject, and the queue group, on which a group receives them.
+    ///
+    /// @param station the internal name, as is `group`
+    public static String subject(String station, String group) {
+        return "$memphis_dls_" + station + "." + group;
     }
 
-    private static String header(Delivery letter, String name) {
-        return letter.headers().stream()
-                .filter(header -> header.getKey().equals(name))
+    /// The dead letter's ID. A broker of an earlier release appends its header after those that the message had.
+    public static Optional<Long> idOf(List<Map.Entry<String, String>> headers) {
+        return headers.reversed().stream()
+                .filter(header -> header.getKey().equals("$memphis_pm_id"))
                 .map(Map.Entry::getValue)
+                .filter(id -> id.matches("[0-9]{1,18}"))
                 .findFirst()
-                .orElse("");
+                .map(Long::valueOf);
     }
 
     /// The oldest ones, at most `count`.
@@ -82,9 +93,14 @@ public final class ResentLetters implements AutoCloseable {
     /// What ends a letter.
     public static Outgoing ack(String ackSubject) {
         String[] words = ackSubject.split("/", 3);
+        return ack(Long.parseLong(words[1]), words[2]);
+    }
+
+    /// @param group the internal name
+    public static Outgoing ack(long id, String group) {
         Map<String, Object> body = new LinkedHashMap<>();
-        body.put("id", Long.parseLong(words[1]));
-        body.put("cg_name", words[2]);
+        body.put("id", id);
+        body.put("cg_name", group);
         return new Outgoing(ACKS, List.of(), Json.bytes(body));
     }
 

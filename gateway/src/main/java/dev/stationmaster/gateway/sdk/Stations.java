@@ -1,15 +1,10 @@
 package dev.stationmaster.gateway.sdk;
 
-import dev.stationmaster.engine.contract.ConsumerCreation;
-import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.broker.BrokerException;
-import dev.stationmaster.gateway.broker.BrokerException.Kind;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.broker.Subscribed;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -28,7 +23,6 @@ import tools.jackson.databind.JsonNode;
 public final class Stations {
     private static final String APP_ID = UUID.randomUUID().toString();
     private static final String PRODUCER_NAME = "rest-gateway";
-    private static final int REQUEST_VERSION = 4;
 
     /// Brokers wait up to 15 s for a leader before they say no.
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -112,12 +106,10 @@ public final class Stations {
                 _ -> link.subscribe(
                         "$memphis_schema_updates_" + station.internal(), (_, _) -> forgetProducer(station.internal())));
         long seen = changes.get();
-        Map<String, Object> request = request(PRODUCER_NAME, station);
-        request.put("producer_type", "application");
-        JsonNode reply = ask("$memphis_producer_creations", request);
+        JsonNode reply = ask(requests().createProducer(station.external(), PRODUCER_NAME));
         OpenProducer producer = new OpenProducer(
                 station,
-                partitions(reply),
+                SdkRequests.partitions(reply),
                 // A random start spreads the producers of many connections over the partitions.
                 new AtomicInteger(ThreadLocalRandom.current().nextInt(1 << 16)),
                 new OpenProducer.Schema(
@@ -155,15 +147,8 @@ public final class Stations {
         if (known != null) {
             return known;
         }
-        Map<String, Object> request = request(name.external(), station);
-        request.put("consumer_type", "application");
-        request.put("consumers_group", group.external());
-        request.put("max_ack_time_ms", ackWait.toMillis());
-        request.put("max_msg_deliveries", maxDeliveries);
-        request.put(ConsumerCreation.KEEP_GROUP_SETTINGS, true);
-        request.put("start_consume_from_sequence", 1);
-        request.put("last_messages", -1);
-        List<Integer> partitions = partitions(ask("$memphis_consumer_creations", request));
+        List<Integer> partitions = SdkRequests.partitions(ask(requests()
+                .createConsumer(station.external(), name.external(), group.external(), false, ackWait, maxDeliveries)));
         if (resent.size() >= OPENED_MAX) {
             List.copyOf(resent.keySet()).forEach(opened -> forget(opened.station));
         }
@@ -182,48 +167,13 @@ public final class Stations {
         }
     }
 
-    private Map<String, Object> request(String name, Name station) {
-        Map<String, Object> request = new LinkedHashMap<>();
-        request.put("name", name);
-        request.put("station_name", station.external());
-        request.put("connection_id", link.connectionId());
-        request.put("req_version", REQUEST_VERSION);
-        request.put("username", username);
-        request.put("app_id", APP_ID);
-        request.put("sdk_lang", "rest");
-        request.put(StationError.ASKED_BY, true);
-        return request;
+    private SdkRequests requests() {
+        return new SdkRequests(link.connectionId(), username, APP_ID, "rest");
     }
 
-    private JsonNode ask(String subject, Map<String, Object> request) {
-        return Retry.untilReached(Duration.ofSeconds(5), () -> attempt(subject, request));
-    }
-
-    private JsonNode attempt(String subject, Map<String, Object> request) {
-        JsonNode json = Json.mapper().readTree(link.request(subject, Json.bytes(request), TIMEOUT));
-        String error = json.path("error").asString("");
-        if (!error.isEmpty()) {
-            Kind kind = kind(StationError.of(json.path("code").asString("")));
-            throw new BrokerException(kind, "memphis: " + error);
-        }
-        return json;
-    }
-
-    private static Kind kind(StationError error) {
-        return switch (error) {
-            case NOT_ALLOWED -> Kind.PERMISSION;
-            case UNAVAILABLE -> Kind.UNAVAILABLE;
-            case NONE, STATION_UNKNOWN, STATION_EXISTS, REFUSED -> Kind.REFUSED;
-        };
-    }
-
-    private static List<Integer> partitions(JsonNode reply) {
-        List<Integer> partitions = new ArrayList<>();
-        reply.path("partitions_update").path("partitions_list").forEach(n -> partitions.add(n.asInt()));
-        if (partitions.isEmpty()) {
-            throw new BrokerException(Kind.REFUSED, "memphis: the broker's response lists no partitions");
-        }
-        partitions.sort(null);
-        return partitions;
+    private JsonNode ask(SdkRequests.Request request) {
+        return Retry.untilReached(
+                Duration.ofSeconds(5),
+                () -> SdkRequests.parse(link.request(request.subject(), Json.bytes(request.body()), TIMEOUT)));
     }
 }

@@ -1,8 +1,9 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.link.StationClient;
-import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.broker.NatsHeaders;
+import dev.stationmaster.gateway.broker.Outgoing;
+import dev.stationmaster.gateway.sdk.ResentLetters;
 import io.nats.client.Connection;
 import io.nats.client.Message;
 import io.nats.client.Subscription;
@@ -15,7 +16,6 @@ import java.util.Map;
 ///
 /// They are not stored in the station and are acknowledged by ID. Until then they remain dead letters.
 final class ResentSubscription {
-    private static final String ID_HEADER = "$memphis_pm_id";
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(1);
 
     record DeadLetter(long id, List<Map.Entry<String, String>> headers, byte[] payload) {}
@@ -27,7 +27,7 @@ final class ResentSubscription {
     ResentSubscription(Connection connection, String station, String group) {
         this.connection = connection;
         this.group = StationClient.internal(group);
-        String subject = "$memphis_dls_" + StationClient.internal(station) + "." + this.group;
+        String subject = ResentLetters.subject(StationClient.internal(station), this.group);
         this.subscription = connection.subscribe(subject, subject);
     }
 
@@ -40,19 +40,13 @@ final class ResentSubscription {
                 break;
             }
             List<Map.Entry<String, String>> headers = NatsHeaders.read(message);
-            // A broker of an earlier release appends its header after any of the same name that the message already
-            // had.
-            headers.reversed().stream()
-                    .filter(header -> header.getKey().equals(ID_HEADER))
-                    .map(Map.Entry::getValue)
-                    .filter(id -> id.matches("[0-9]{1,18}"))
-                    .findFirst()
-                    .ifPresent(id -> received.add(new DeadLetter(Long.parseLong(id), headers, message.getData())));
+            ResentLetters.idOf(headers).ifPresent(id -> received.add(new DeadLetter(id, headers, message.getData())));
         }
         return received;
     }
 
     void acknowledge(DeadLetter deadLetter) {
-        connection.publish("$memphis_pm_acks", Json.bytes(Map.of("id", deadLetter.id(), "cg_name", group)));
+        Outgoing ack = ResentLetters.ack(deadLetter.id(), group);
+        connection.publish(ack.subject(), ack.payload());
     }
 }

@@ -1,45 +1,37 @@
 package dev.stationmaster.desktop.link;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
-import dev.stationmaster.engine.contract.ConsumerCreation;
 import dev.stationmaster.engine.input.HostNames;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Patience;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
+import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.NatsConnections;
 import dev.stationmaster.gateway.contract.ConnectView;
+import dev.stationmaster.gateway.sdk.SdkRequests;
 import io.nats.client.Connection;
 import io.nats.client.Message;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 
 /// A connection to the brokers that makes producers and members as an SDK does. Confined to its caller.
 public final class StationClient implements AutoCloseable {
-    private static final int REQUEST_VERSION = 4;
 
     /// The next node answers at once when one is killed.
     private static final Duration RECONNECT_WAIT = Duration.ofMillis(200);
 
     private final Connection connection;
-    private final String connectionId;
-    private final String user;
+    private final SdkRequests requests;
 
     private StationClient(Connection connection, String connectionId, String user) {
         this.connection = connection;
-        this.connectionId = connectionId;
-        this.user = user;
+        this.requests = new SdkRequests(connectionId, user, connectionId, "stationmaster");
     }
 
     public static StationClient connect(ApiClient api) throws InterruptedException {
@@ -125,20 +117,18 @@ public final class StationClient implements AutoCloseable {
     }
 
     public String connectionId() {
-        return connectionId;
+        return requests.connectionId();
     }
 
     /// Makes the producer, and the station where there is none.
     ///
     /// @return the station's partitions
     public List<Integer> createProducer(String station, String name) throws InterruptedException {
-        Map<String, Object> request = request(station, name);
-        request.put("producer_type", "application");
-        return partitions(ask("$memphis_producer_creations", request));
+        return partitions(ask(requests.createProducer(station, name)));
     }
 
     public void destroyProducer(String station, String name) throws InterruptedException {
-        ask("$memphis_producer_destructions", request(station, name));
+        ask(requests.destroyProducer(station, name));
     }
 
     /// When a new group gets a message again that it did not acknowledge, and how often at most.
@@ -156,15 +146,8 @@ public final class StationClient implements AutoCloseable {
     public List<Integer> createMember(
             String station, String name, String group, boolean fromNewest, Redelivery redelivery)
             throws InterruptedException {
-        Map<String, Object> request = request(station, name);
-        request.put("consumer_type", "application");
-        request.put("consumers_group", group);
-        request.put("max_ack_time_ms", redelivery.after.toMillis());
-        request.put("max_msg_deliveries", redelivery.deliveriesMax);
-        request.put(ConsumerCreation.KEEP_GROUP_SETTINGS, true);
-        request.put("start_consume_from_sequence", 1);
-        request.put("last_messages", fromNewest ? 0 : -1);
-        return partitions(ask("$memphis_consumer_creations", request));
+        return partitions(ask(
+                requests.createConsumer(station, name, group, fromNewest, redelivery.after, redelivery.deliveriesMax)));
     }
 
     public static String stream(String station, int partition) {
@@ -188,45 +171,22 @@ public final class StationClient implements AutoCloseable {
         }
     }
 
-    private Map<String, Object> request(String station, String name) {
-        Map<String, Object> request = new LinkedHashMap<>();
-        request.put("name", name);
-        request.put("station_name", station);
-        request.put("connection_id", connectionId);
-        request.put("req_version", REQUEST_VERSION);
-        request.put("username", user);
-        request.put("app_id", connectionId);
-        request.put("sdk_lang", "stationmaster");
-        return request;
-    }
-
-    private String ask(String subject, Map<String, Object> request) throws InterruptedException {
-        Message reply = connection.request(subject, Json.bytes(request), Patience.CHANGE);
+    private byte[] ask(SdkRequests.Request request) throws InterruptedException {
+        Message reply = connection.request(request.subject(), Json.bytes(request.body()), Patience.CHANGE);
         if (reply == null) {
             throw ClusterException.failed(
                     "SM-BROKER",
-                    "the broker did not respond to " + subject + " within " + Patience.CHANGE.toSeconds() + " s");
+                    "the broker did not respond to " + request.subject() + " within " + Patience.CHANGE.toSeconds()
+                            + " s");
         }
-        return new String(reply.getData(), StandardCharsets.UTF_8);
+        return reply.getData();
     }
 
-    /// The partitions of a reply; a text that is no JSON is the broker's refusal.
-    private static List<Integer> partitions(String reply) {
-        JsonNode json;
+    private static List<Integer> partitions(byte[] reply) {
         try {
-            json = Json.mapper().readTree(reply);
-        } catch (JacksonException text) {
-            throw ClusterException.failed("SM-BROKER", reply);
+            return SdkRequests.partitions(SdkRequests.parse(reply));
+        } catch (BrokerException e) {
+            throw ClusterException.failed("SM-BROKER", e.text().replaceFirst("^memphis: ", ""));
         }
-        String error = json.path("error").asString("");
-        if (!error.isEmpty()) {
-            throw ClusterException.failed("SM-BROKER", error);
-        }
-        JsonNode list = json.path("partitions_update").path("partitions_list");
-        return list.isEmpty()
-                ? List.of(1)
-                : IntStream.range(0, list.size())
-                        .mapToObj(i -> list.get(i).asInt())
-                        .toList();
     }
 }
