@@ -434,7 +434,7 @@ final class ChangeExamples implements AutoCloseable {
                 route.request().mediaType().equals(ApiEndpoint.JSON) ? ApiEndpoint.JSON : CompatClient.MULTIPART);
     }
 
-    /// Makes what the example changes: a station, a dead letter, a schedule, a paused job and somebody to notify.
+    /// Creates a station, a dead letter, a schedule, a paused job and a webhook.
     private Example filled(Example example) {
         RunningGateway.post(
                 gateway.api() + "/api/console/notifications",

@@ -65,6 +65,20 @@ class FailedChangesTest {
         assertThat(RunningGateway.json(response).path("message").asString()).endsWith(ending);
     }
 
+    @ParameterizedTest
+    @CsvSource({"POST,stations/told/purge", "DELETE,groups/told/billing", "GET,buckets"})
+    void aTemporaryErrorOfJetStreamCanBeRetried(String method, String path) {
+        gateway.brokers.station("told", 1);
+        gateway.brokers.group("told", "billing");
+        gateway.brokers.isJetStreamUnavailable = true;
+
+        HttpResponse<String> response = RunningGateway.call(
+                method, gateway.api() + "/api/console/" + path, "", "Authorization", "Bearer " + gateway.adminToken());
+
+        assertThat(response.statusCode()).isEqualTo(503);
+        assertThat(response.body()).contains("stream is moving");
+    }
+
     private void assertErrorsChangeNothing(Consumer<Boolean> fault) {
         SoftAssertions softly = new SoftAssertions();
         int errors = 0;

@@ -108,6 +108,8 @@ public final class FakeBrokers implements Brokers {
     volatile boolean down;
     /// Only the requests that a node answers from its own copy succeed.
     volatile boolean hasNoQuorum;
+
+    volatile boolean isJetStreamUnavailable;
     /// How long a picture of the cluster takes, as when a node that died is waited for.
     volatile long clusterTakesNanos;
     /// Requests for the list of all stations time out, as on an overloaded node. Lookups by name still succeed.
@@ -271,6 +273,10 @@ public final class FakeBrokers implements Brokers {
             checkUp();
             if (hasNoQuorum && !subject.equals("$SM.API.STATIONS") && !subject.equals("$SM.API.CLUSTER")) {
                 throw new BrokerException(Kind.TIMEOUT, "nats: timeout");
+            }
+            if (isJetStreamUnavailable && subject.startsWith("$JS.API.")) {
+                return Json.bytes(
+                        Map.of("error", Map.of("code", 503, "err_code", 10_008, "description", "stream is moving")));
             }
             synchronized (FakeBrokers.this) {
                 JsonNode body = Json.mapper().readTree(payload);

@@ -2,9 +2,9 @@ package dev.stationmaster.gateway.backup;
 
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.contract.StoredKind;
-import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.JetStreamApi;
 import dev.stationmaster.gateway.cluster.ClusterSize;
 import dev.stationmaster.gateway.contract.BackupManifest;
 import dev.stationmaster.gateway.contract.RestoreOptions;
@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /// Compares a backup with the cluster, and changes nothing. Thread-safe.
 public final class RestorePlanner {
@@ -199,10 +198,8 @@ public final class RestorePlanner {
     private List<String> overlaps(BackupManifest manifest, StationsReply.Station stream) {
         List<String> found = new ArrayList<>();
         for (String subject : manifest.subjects().getOrDefault(stream.name(), List.of())) {
-            byte[] response = link.request("$JS.API.STREAM.NAMES", Json.bytes(Map.of("subject", subject)), TIMEOUT);
-            for (JsonNode other : Json.mapper().readTree(response).path("streams")) {
-                found.add("stream " + other.asString() + " (overlaps subject " + subject + " of " + describe(stream)
-                        + ")");
+            for (String other : new JetStreamApi(link, TIMEOUT).streamsCapturing(subject)) {
+                found.add("stream " + other + " (overlaps subject " + subject + " of " + describe(stream) + ")");
             }
         }
         return found;

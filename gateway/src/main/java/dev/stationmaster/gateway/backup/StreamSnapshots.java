@@ -4,6 +4,7 @@ import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.broker.Delivery;
+import dev.stationmaster.gateway.broker.JetStreamApi;
 import dev.stationmaster.gateway.broker.Outgoing;
 import dev.stationmaster.gateway.broker.Subscribed;
 import java.io.IOException;
@@ -67,20 +68,17 @@ final class StreamSnapshots {
     private JsonNode start(String stream, String inbox) throws SnapshotException {
         Map<String, Object> request =
                 new HashMap<>(Map.of("deliver_subject", inbox, "chunk_size", CHUNK_BYTES, "format", "stationmaster"));
-        JsonNode response = request(stream, request);
-        if (response.at("/error/err_code").asInt(0) == INVALID_JSON) {
+        JetStreamApi api = new JetStreamApi(link, TIMEOUT);
+        JetStreamApi.Response response = api.request("STREAM.SNAPSHOT." + stream, request);
+        if (response.errorCode() == INVALID_JSON) {
             // A node of an earlier release rejects the field, and has only this format.
             request.remove("format");
-            response = request(stream, request);
+            response = api.request("STREAM.SNAPSHOT." + stream, request);
         }
-        if (response.has("error")) {
-            throw new SnapshotException(response.at("/error/description").asString(""));
+        if (response.isError()) {
+            throw new SnapshotException(response.description());
         }
-        return response;
-    }
-
-    private JsonNode request(String stream, Map<String, Object> body) {
-        return Json.mapper().readTree(link.request("$JS.API.STREAM.SNAPSHOT." + stream, Json.bytes(body), TIMEOUT));
+        return response.json();
     }
 
     private void receive(BlockingQueue<Delivery> chunks, BackupWriter out)

@@ -37,8 +37,6 @@ import tools.jackson.databind.JsonNode;
 /// brings the two together, so that a caller hears at once instead of running into his timeout.
 final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
     private static final Logger log = LoggerFactory.getLogger(NatsLink.class);
-    /// `err_code` of what was not done and may be asked again.
-    private static final int TEMPORARILY_UNAVAILABLE = 10008;
     /// `code` of a publish of which nobody knows whether it was stored.
     private static final int OUTCOME_UNKNOWN_STATUS = 504;
 
@@ -202,7 +200,7 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
     private static BrokerException refusedAck(JsonNode error) {
         int code = error.path("err_code").asInt(0);
         Kind kind;
-        if (code == TEMPORARILY_UNAVAILABLE) {
+        if (code == JetStreamApi.TEMPORARILY_UNAVAILABLE) {
             kind = Kind.UNAVAILABLE;
         } else if (TimingHeaders.isInvalidTiming(code)) {
             kind = Kind.INVALID_TIMING;

@@ -6,6 +6,8 @@ import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
+import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.JetStreamApi;
 import dev.stationmaster.gateway.broker.Outgoing;
 import dev.stationmaster.gateway.broker.PubAck;
 import dev.stationmaster.gateway.broker.TimingHeaders;
@@ -30,17 +32,19 @@ public final class BucketStream {
     /// Makes a message replace all earlier ones of its subject.
     static final Map.Entry<String, String> ROLLUP = Map.entry("Nats-Rollup", "sub");
 
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(4);
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(20);
     private static final String EXPECTED_SEQUENCE = "Nats-Expected-Last-Subject-Sequence";
     private static final String WRONG_LAST_SEQUENCE = "[10071]";
 
-    private final JetStreamApi api;
+    private final BrokerLink link;
     private final BucketKind kind;
     private final String name;
     private final JsonNode config;
     private final JsonNode state;
 
-    private BucketStream(JetStreamApi api, BucketKind kind, String name, JsonNode info) {
-        this.api = api;
+    private BucketStream(BrokerLink link, BucketKind kind, String name, JsonNode info) {
+        this.link = link;
         this.kind = kind;
         this.name = name;
         this.config = info.path("config");
@@ -48,10 +52,19 @@ public final class BucketStream {
     }
 
     /// Empty too for a stream that only has the name of a bucket.
-    static Optional<BucketStream> find(JetStreamApi api, BucketKind kind, String name) {
-        return api.read("STREAM.INFO." + kind.stream(name), Map.of())
-                .map(info -> new BucketStream(api, kind, name, info))
+    static Optional<BucketStream> find(BrokerLink link, BucketKind kind, String name) {
+        return read(link, "STREAM.INFO." + kind.stream(name), Map.of())
+                .map(info -> new BucketStream(link, kind, name, info))
                 .filter(BucketStream::isBucket);
+    }
+
+    /// Empty if the stream or message does not exist.
+    static Optional<JsonNode> read(BrokerLink link, String operation, Map<String, ?> body) {
+        return new JetStreamApi(link, READ_TIMEOUT).request(operation, body).ifFound();
+    }
+
+    static void write(BrokerLink link, String operation, Map<String, ?> body) {
+        new JetStreamApi(link, WRITE_TIMEOUT).request(operation, body).orElseThrow();
     }
 
     static List<String> subjects(BucketKind kind, String name) {
@@ -152,7 +165,7 @@ public final class BucketStream {
     }
 
     private Optional<BucketMessage> message(Map<String, ?> selector) {
-        return api.read("STREAM.MSG.GET." + kind.stream(name), selector)
+        return read(link, "STREAM.MSG.GET." + kind.stream(name), selector)
                 .map(response -> BucketMessage.of(response.path("message")));
     }
 
@@ -160,8 +173,10 @@ public final class BucketStream {
     void forEachSubject(String pattern, Consumer<String> action) {
         int offset = 0;
         while (true) {
-            JsonNode page = api.read(
-                            "STREAM.INFO." + kind.stream(name), Map.of("subjects_filter", pattern, "offset", offset))
+            JsonNode page = read(
+                            link,
+                            "STREAM.INFO." + kind.stream(name),
+                            Map.of("subjects_filter", pattern, "offset", offset))
                     .orElseThrow(this::unavailable);
             JsonNode subjects = page.at("/state/subjects");
             subjects.propertyNames().forEach(action);
@@ -174,11 +189,7 @@ public final class BucketStream {
 
     BrowsePage browse(BrowseRequest request) {
         BrowsePage page = Json.read(
-                api.link()
-                        .request(
-                                BrowseRequest.SUBJECTS + kind.stream(name),
-                                Json.bytes(request),
-                                JetStreamApi.READ_TIMEOUT),
+                link.request(BrowseRequest.SUBJECTS + kind.stream(name), Json.bytes(request), READ_TIMEOUT),
                 BrowsePage.class);
         if (page.result() != BrowsePage.Result.READ) {
             throw unavailable();
@@ -203,7 +214,7 @@ public final class BucketStream {
     }
 
     CompletableFuture<PubAck> publish(String subject, List<Map.Entry<String, String>> headers, byte[] payload) {
-        return api.link().publish(new Outgoing(subject, headers, payload), JetStreamApi.WRITE_TIMEOUT);
+        return link.publish(new Outgoing(subject, headers, payload), WRITE_TIMEOUT);
     }
 
     /// Stores the message if the last one of its subject has the expected sequence, where 0 stands for none.
@@ -237,7 +248,7 @@ public final class BucketStream {
 
     /// @param subject without wildcards
     void purge(String subject) {
-        api.write("STREAM.PURGE." + kind.stream(name), Map.of("filter", subject));
+        write(link, "STREAM.PURGE." + kind.stream(name), Map.of("filter", subject));
     }
 
     /// @param what such as `Key a.b`

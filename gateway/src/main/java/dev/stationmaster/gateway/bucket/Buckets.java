@@ -29,10 +29,10 @@ public final class Buckets {
 
     private record Candidate(BucketKind kind, String name) {}
 
-    private final JetStreamApi api;
+    private final BrokerLink link;
 
     public Buckets(BrokerLink link) {
-        this.api = new JetStreamApi(link);
+        this.link = link;
     }
 
     public BucketsView list(Rights rights) {
@@ -50,8 +50,8 @@ public final class Buckets {
     private List<String> streamNames() {
         List<String> names = new ArrayList<>();
         while (true) {
-            JsonNode page =
-                    api.read("STREAM.NAMES", Map.of("offset", names.size())).orElseThrow();
+            JsonNode page = BucketStream.read(link, "STREAM.NAMES", Map.of("offset", names.size()))
+                    .orElseThrow();
             page.path("streams").forEach(name -> names.add(name.asString()));
             if (page.path("streams").isEmpty()
                     || names.size() >= page.path("total").asInt(0)) {
@@ -70,8 +70,8 @@ public final class Buckets {
 
     private Optional<BucketsView.Bucket> describe(Candidate bucket, Set<String> missing) {
         try {
-            return BucketStream.find(api, bucket.kind(), bucket.name()).map(BucketStream::view);
-        } catch (BrokerException _) {
+            return BucketStream.find(link, bucket.kind(), bucket.name()).map(BucketStream::view);
+        } catch (BrokerException | Refusal _) {
             missing.add(bucket.kind().stream(bucket.name()));
             return Optional.empty();
         }
@@ -79,7 +79,7 @@ public final class Buckets {
 
     /// @throws Refusal `UNKNOWN`, or `INVALID` for a name that no bucket can have
     public BucketStream open(BucketKind kind, String name) {
-        return BucketStream.find(api, kind, requireValid(name))
+        return BucketStream.find(link, kind, requireValid(name))
                 .orElseThrow(() ->
                         new Refusal(Refusal.Kind.UNKNOWN, "SM-BUCKET-UNKNOWN", title(kind, name) + " does not exist"));
     }
@@ -98,10 +98,11 @@ public final class Buckets {
                         BucketStream.parseTtl("Marker TTL", request.markerTtl()).toNanos());
             }
         }
-        if (api.read("STREAM.INFO." + kind.stream(name), Map.of()).isPresent()) {
+        if (BucketStream.read(link, "STREAM.INFO." + kind.stream(name), Map.of())
+                .isPresent()) {
             throw new Refusal(Refusal.Kind.EXISTS, "SM-BUCKET-EXISTS", title(kind, name) + " already exists");
         }
-        api.write("STREAM.CREATE." + kind.stream(name), config);
+        BucketStream.write(link, "STREAM.CREATE." + kind.stream(name), config);
         return open(kind, name).view();
     }
 

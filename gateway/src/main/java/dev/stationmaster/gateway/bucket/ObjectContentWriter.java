@@ -171,8 +171,8 @@ public final class ObjectContentWriter {
         boolean wasInterrupted = Thread.interrupted();
         try {
             stream.purge(index.chunkSubject(chunkId));
-        } catch (BrokerException e) {
-            log.warn("Failed to purge the unused chunks on {}: {}", index.chunkSubject(chunkId), e.text());
+        } catch (BrokerException | Refusal e) {
+            log.warn("Failed to purge the unused chunks on {}: {}", index.chunkSubject(chunkId), e.getMessage());
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

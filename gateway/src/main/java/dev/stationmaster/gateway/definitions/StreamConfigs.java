@@ -6,6 +6,7 @@ import dev.stationmaster.engine.contract.StreamValidationRequest;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.JetStreamApi;
 import dev.stationmaster.gateway.bucket.Buckets;
 import dev.stationmaster.gateway.contract.BucketKind;
 import dev.stationmaster.gateway.contract.ClusterDefinitions;
@@ -69,30 +70,21 @@ record StreamConfigs(BrokerLink link) {
     /// @return the configuration with its defaults
     /// @throws Refusal `INVALID` with the brokers' reason
     Map<String, Object> validate(Map<String, Object> config, @Nullable Map<String, Object> current) {
-        JsonNode response = request(StreamValidationRequest.SUBJECT, new StreamValidationRequest(config, current));
+        byte[] request = Json.bytes(new StreamValidationRequest(config, current));
+        JsonNode response = JetStreamApi.Response.of(link.request(StreamValidationRequest.SUBJECT, request, TIMEOUT))
+                .orElseThrow(Refusal::invalid);
         return Json.mapper().treeToValue(response.path("config"), MAP);
     }
 
     /// The existing streams that capture a subject.
     List<String> capturing(String subject) {
-        return request("$JS.API.STREAM.NAMES", Map.of("subject", subject))
-                .path("streams")
-                .valueStream()
-                .map(JsonNode::asString)
-                .toList();
+        return new JetStreamApi(link, TIMEOUT).streamsCapturing(subject);
     }
 
     /// @param operation `CREATE` or `UPDATE`
     void write(String operation, Map<String, Object> config) {
-        request("$JS.API.STREAM." + operation + "." + config.get("name"), config);
-    }
-
-    private JsonNode request(String subject, Object body) {
-        JsonNode response = Json.mapper().readTree(link.request(subject, Json.bytes(body), TIMEOUT));
-        JsonNode error = response.path("error");
-        if (!error.isMissingNode()) {
-            throw Refusal.invalid((error.isObject() ? error.path("description") : error).asString(""));
-        }
-        return response;
+        new JetStreamApi(link, TIMEOUT)
+                .request("STREAM." + operation + "." + config.get("name"), config)
+                .orElseThrow(Refusal::invalid);
     }
 }

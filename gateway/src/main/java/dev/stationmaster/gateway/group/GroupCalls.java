@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.JetStreamApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -38,21 +39,11 @@ record GroupCalls(BrokerLink link, StationsReply.Station station, String group, 
 
     /// A call of JetStream for the consumer of one partition.
     ///
-    /// @throws Refusal `UNKNOWN` or `REFUSED`
+    /// @throws Refusal `UNKNOWN`, `UNAVAILABLE` or `REFUSED`
     JsonNode call(String call, StationsReply.Partition partition, Map<String, ?> body) {
-        byte[] payload = body.isEmpty() ? new byte[0] : Json.bytes(body);
-        String subject = "$JS.API." + call + "." + partition.stream() + "." + consumer();
-        JsonNode reply = Json.mapper().readTree(link.request(subject, payload, timeout));
-        JsonNode error = reply.path("error");
-        if (error.isObject()) {
-            throw error.path("code").asInt(0) == 404
-                    ? unknownGroup(station.name(), group)
-                    : new Refusal(
-                            Refusal.Kind.REFUSED,
-                            "SM-GROUP-REFUSED",
-                            error.path("description").asString("The broker rejected the request"));
-        }
-        return reply;
+        return new JetStreamApi(link, timeout)
+                .request(call + "." + partition.stream() + "." + consumer(), body)
+                .orElseThrow(() -> unknownGroup(station.name(), group), "SM-GROUP-REFUSED");
     }
 
     /// What the consumer of each partition is called.

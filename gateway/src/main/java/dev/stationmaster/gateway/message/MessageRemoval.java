@@ -1,10 +1,10 @@
 package dev.stationmaster.gateway.message;
 
 import dev.stationmaster.engine.contract.StationsReply;
-import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.JetStreamApi;
 import dev.stationmaster.gateway.contract.DeleteMessages;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.station.StationAdmin;
@@ -19,7 +19,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import tools.jackson.databind.JsonNode;
 
 /// Deletes single messages by JetStream's own call. Doing it twice harms nothing. Thread-safe.
 public final class MessageRemoval {
@@ -117,20 +116,17 @@ public final class MessageRemoval {
     }
 
     private Outcome delete(String station, String stream, long sequence) {
-        JsonNode error;
+        JetStreamApi.Response response;
         try {
-            byte[] request = Json.bytes(Map.of("seq", sequence));
-            error = Json.mapper()
-                    .readTree(link.request("$JS.API.STREAM.MSG.DELETE." + stream, request, TIMEOUT))
-                    .path("error");
+            response = new JetStreamApi(link, TIMEOUT).request("STREAM.MSG.DELETE." + stream, Map.of("seq", sequence));
         } catch (BrokerException _) {
             return Outcome.LEFT;
         }
-        if (error.isMissingNode()) {
+        if (!response.isError()) {
             return Outcome.DELETED;
         }
-        String text = error.path("description").asString("");
-        return switch (error.path("err_code").asInt(0)) {
+        String text = response.description();
+        return switch (response.errorCode()) {
             case NOT_FOUND -> Outcome.GONE;
             case SEALED -> throw forbidden(station, "is sealed; its messages cannot be deleted");
             case NOT_DELETED -> {
@@ -141,7 +137,7 @@ public final class MessageRemoval {
                 yield text.contains("EOF") ? Outcome.GONE : Outcome.LEFT;
             }
             default -> {
-                if (error.path("code").asInt(0) == 503) {
+                if (response.status() == 503) {
                     yield Outcome.LEFT;
                 }
                 throw new Refusal(Refusal.Kind.REFUSED, "SM-BROKERS-REFUSED", text);

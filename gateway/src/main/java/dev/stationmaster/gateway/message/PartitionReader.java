@@ -9,17 +9,17 @@ import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.JetStreamApi;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
 /// One partition of a station, read at its leader a page at a time: no cursor moves, nothing is consumed. Thread-safe.
 record PartitionReader(
         BrokerLink link, StationsReply.Station station, StationsReply.Partition partition, Duration timeout) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final int MESSAGE_NOT_FOUND = 10_037;
-    private static final int STREAM_NOT_FOUND = 10_059;
 
     PartitionReader(BrokerLink link, StationsReply.Station station, StationsReply.Partition partition) {
         this(link, station, partition, TIMEOUT);
@@ -63,18 +63,15 @@ record PartitionReader(
     ///
     /// @throws Refusal naming the partition when it cannot be read
     Optional<StoredMessage> get(long sequence) {
-        JsonNode response = Json.mapper().readTree(ask("$JS.API.STREAM.MSG.GET.", Map.of("seq", sequence)));
-        JsonNode error = response.path("error");
-        if (error.isMissingNode()) {
-            return Optional.of(StoredMessage.of(number(), response.path("message")));
+        JetStreamApi.Response response = atLeader(() -> new JetStreamApi(link, timeout)
+                .request("STREAM.MSG.GET." + partition.stream(), Map.of("seq", sequence)));
+        if (response.errorCode() == JetStreamApi.MESSAGE_NOT_FOUND) {
+            return Optional.empty();
         }
-        return switch (error.path("err_code").asInt(0)) {
-            case MESSAGE_NOT_FOUND -> Optional.empty();
-            case STREAM_NOT_FOUND -> throw Refusal.unknownStation(station.name());
-            default ->
-                throw unavailable(
-                        "could not be read (" + error.path("description").asString("") + ")");
-        };
+        JsonNode found = response.orElseThrow(text -> response.isNotFound()
+                ? Refusal.unknownStation(station.name())
+                : unavailable("could not be read (" + text + ")"));
+        return Optional.of(StoredMessage.of(number(), found.path("message")));
     }
 
     private void check(BrowsePage.Result result, Object request) {
@@ -89,8 +86,12 @@ record PartitionReader(
     }
 
     private byte[] ask(String subjectPrefix, Object request) {
+        return atLeader(() -> link.request(subjectPrefix + partition.stream(), Json.bytes(request), timeout));
+    }
+
+    private <T> T atLeader(Supplier<T> request) {
         try {
-            return link.request(subjectPrefix + partition.stream(), Json.bytes(request), timeout);
+            return request.get();
         } catch (BrokerException e) {
             if (e.kind() == BrokerException.Kind.TIMEOUT) {
                 throw unavailable("has no reachable leader");

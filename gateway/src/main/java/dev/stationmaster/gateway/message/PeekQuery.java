@@ -7,6 +7,7 @@ import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.JetStreamApi;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.station.StationAdmin;
 import java.time.Duration;
@@ -67,10 +68,10 @@ public record PeekQuery(BrokerLink link, StationAdmin stations, MessagesQuery me
         }
         String consumer = group.replace('.', '#');
         // In this order, a message that is delivered between the two requests is in one of the responses.
-        JsonNode info = Json.mapper()
-                .readTree(link.request(
-                        "$JS.API.CONSUMER.INFO." + partition.stream() + "." + consumer, new byte[0], TIMEOUT));
-        if (info.at("/error/code").asInt(0) == 404) {
+        JetStreamApi.Response response =
+                new JetStreamApi(link, TIMEOUT).request("CONSUMER.INFO." + partition.stream() + "." + consumer);
+        JsonNode info = response.json();
+        if (response.isNotFound()) {
             return Optional.empty();
         }
         ConsumerDetails.Reply details = Json.read(
@@ -79,7 +80,7 @@ public record PeekQuery(BrokerLink link, StationAdmin stations, MessagesQuery me
                         Json.bytes(new ConsumerDetails(consumer)),
                         TIMEOUT),
                 ConsumerDetails.Reply.class);
-        if (info.has("error") || details.result() != ConsumerResult.DONE) {
+        if (response.isError() || details.result() != ConsumerResult.DONE) {
             throw unavailable(station, partition, group);
         }
         if (details.keyOrder() != null || messages.passesOver(station.name(), group, partition.partition())) {

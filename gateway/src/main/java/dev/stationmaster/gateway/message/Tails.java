@@ -1,14 +1,13 @@
 package dev.stationmaster.gateway.message;
 
 import dev.stationmaster.engine.contract.StationsReply;
-import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerException.Kind;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.JetStreamApi;
 import dev.stationmaster.gateway.sdk.Name;
 import dev.stationmaster.gateway.station.StationAdmin;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,7 +16,6 @@ import tools.jackson.databind.JsonNode;
 /// Lets users follow stations that they may read. Thread-safe.
 public final class Tails {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final byte[] NOTHING = "{}".getBytes(StandardCharsets.US_ASCII);
 
     /// Sequences that a partition holds; `last` is below `first` when it is empty.
     private record Held(long first, long last) {}
@@ -63,14 +61,12 @@ public final class Tails {
     }
 
     private static Held held(BrokerLink caller, StationsReply.Partition partition) {
-        JsonNode reply =
-                Json.mapper().readTree(caller.request("$JS.API.STREAM.INFO." + partition.stream(), NOTHING, TIMEOUT));
-        if (reply.path("error").isObject()) {
+        JetStreamApi.Response response = new JetStreamApi(caller, TIMEOUT).request("STREAM.INFO." + partition.stream());
+        if (response.isError()) {
             throw new BrokerException(
-                    reply.path("error").path("code").asInt(0) == 403 ? Kind.PERMISSION : Kind.UNAVAILABLE,
-                    "nats: " + reply.path("error").path("description").asString("refused"));
+                    response.status() == 403 ? Kind.PERMISSION : Kind.UNAVAILABLE, "nats: " + response.description());
         }
-        JsonNode state = reply.path("state");
+        JsonNode state = response.json().path("state");
         return new Held(
                 state.path("first_seq").asLong(0), state.path("last_seq").asLong(0));
     }

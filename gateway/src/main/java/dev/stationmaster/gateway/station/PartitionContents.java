@@ -1,9 +1,9 @@
 package dev.stationmaster.gateway.station;
 
 import dev.stationmaster.engine.contract.StationsReply;
-import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.JetStreamApi;
 import dev.stationmaster.gateway.broker.TimingHeaders;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,11 +104,7 @@ record PartitionContents(
             StationsReply.Partition partition,
             String call,
             Map<String, ?> body) {
-        JsonNode reply = Json.mapper()
-                .readTree(link.request("$JS.API." + call + "." + partition.stream(), Json.bytes(body), TIMEOUT));
-        if (reply.path("error").isObject()) {
-            throw StationAdmin.refused(station.name(), reply.path("error"));
-        }
-        return reply;
+        return StationAdmin.requireSuccess(
+                station, new JetStreamApi(link, TIMEOUT).request(call + "." + partition.stream(), body));
     }
 }

@@ -7,10 +7,10 @@ import dev.stationmaster.engine.contract.StationsRequest;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.JetStreamApi;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.sdk.Name;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,7 +25,6 @@ import tools.jackson.databind.JsonNode;
 /// Makes, removes and empties stations, through the brokers.
 public final class StationAdmin {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final byte[] NOTHING = "{}".getBytes(StandardCharsets.US_ASCII);
 
     private final BrokerLink link;
 
@@ -170,20 +169,12 @@ public final class StationAdmin {
 
     /// A call of JetStream for the stream of a partition.
     JsonNode ofStream(String call, StationsReply.Station station, StationsReply.Partition partition) {
-        JsonNode reply = json(link.request("$JS.API.STREAM." + call + "." + partition.stream(), NOTHING, TIMEOUT));
-        if (reply.path("error").isObject()) {
-            throw refused(station.name(), reply.path("error"));
-        }
-        return reply;
+        return requireSuccess(
+                station, new JetStreamApi(link, TIMEOUT).request("STREAM." + call + "." + partition.stream()));
     }
 
-    static Refusal refused(String station, JsonNode error) {
-        return error.path("code").asInt(0) == 404
-                ? Refusal.unknownStation(station)
-                : new Refusal(
-                        Refusal.Kind.REFUSED,
-                        StationError.REFUSED.code(),
-                        error.path("description").asString("The broker rejected the change to station " + station));
+    static JsonNode requireSuccess(StationsReply.Station station, JetStreamApi.Response response) {
+        return response.orElseThrow(() -> Refusal.unknownStation(station.name()), StationError.REFUSED.code());
     }
 
     /// Changes the settings that are named, or with `dryRun` only looks whether they can be.
@@ -234,16 +225,12 @@ public final class StationAdmin {
     }
 
     private void ask(String subject, Map<String, ? extends @Nullable Object> body) {
-        JsonNode reply = json(link.request(subject, Json.bytes(body), TIMEOUT));
+        JsonNode reply = Json.mapper().readTree(link.request(subject, Json.bytes(body), TIMEOUT));
         String text = reply.path("error").asString("");
         if (!text.isEmpty()) {
             StationError error = StationError.of(reply.path("code").asString(""));
             throw new Refusal(kind(error), error.code(), text);
         }
-    }
-
-    private static JsonNode json(byte[] reply) {
-        return Json.mapper().readTree(reply);
     }
 
     static Refusal.Kind kind(StationError error) {

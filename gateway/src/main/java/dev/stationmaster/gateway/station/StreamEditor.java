@@ -6,6 +6,7 @@ import dev.stationmaster.engine.contract.StreamMove;
 import dev.stationmaster.engine.contract.StreamValidationRequest;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.JetStreamApi;
 import dev.stationmaster.gateway.contract.BucketRequest;
 import dev.stationmaster.gateway.contract.StreamChange;
 import dev.stationmaster.gateway.contract.StreamLimits;
@@ -55,18 +56,14 @@ public final class StreamEditor {
         // Validates the replicas before anything else changes.
         List<StreamMove> planned = changeReplicas(stream, change, true);
         if (Boolean.TRUE.equals(change.dryRun())) {
-            request(
-                    stream,
-                    StreamValidationRequest.SUBJECT,
-                    new StreamValidationRequest(
-                            Json.mapper().treeToValue(wanted, MAP),
-                            Json.mapper().treeToValue(current, MAP)));
+            validate(stream, wanted, current);
             boolean hasOwnTtls = current.path("allow_msg_ttl").asBoolean(false);
             return new StreamChange.Done(
                     view(stream, wanted), losses.ofLimits(stream, change.limits(), hasOwnTtls), planned);
         }
         if (!change.limits().isEmpty()) {
-            request(stream, "$JS.API.STREAM.UPDATE." + stream.partitionList().getFirst().stream(), wanted);
+            String operation = "STREAM.UPDATE." + stream.partitionList().getFirst().stream();
+            StationAdmin.requireSuccess(stream, new JetStreamApi(stations.link(), TIMEOUT).request(operation, wanted));
         }
         return new StreamChange.Done(view(stream, wanted), null, changeReplicas(stream, change, false));
     }
@@ -156,12 +153,14 @@ public final class StreamEditor {
         return replicas == null ? List.of() : moves.changeReplicas(stream.name(), replicas, dryRun);
     }
 
-    private void request(StationsReply.Station stream, String subject, Object body) {
-        JsonNode error = Json.mapper()
-                .readTree(stations.link().request(subject, Json.bytes(body), TIMEOUT))
-                .path("error");
-        if (!error.isMissingNode()) {
-            throw error.isObject() ? StationAdmin.refused(stream.name(), error) : Refusal.invalid(error.asString(""));
+    private void validate(StationsReply.Station stream, ObjectNode wanted, ObjectNode current) {
+        byte[] request = Json.bytes(new StreamValidationRequest(
+                Json.mapper().treeToValue(wanted, MAP), Json.mapper().treeToValue(current, MAP)));
+        JetStreamApi.Response response =
+                JetStreamApi.Response.of(stations.link().request(StreamValidationRequest.SUBJECT, request, TIMEOUT));
+        if (response.json().path("error").isString()) {
+            throw Refusal.invalid(response.description());
         }
+        StationAdmin.requireSuccess(stream, response);
     }
 }

@@ -2,14 +2,15 @@ package dev.stationmaster.gateway.station;
 
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.message.TopicKeys;
-import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.JetStreamApi;
+import dev.stationmaster.gateway.broker.NodeVersions;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /// What the deletion of a station means for the MQTT topics that flow into it.
 record TopicLoss(BrokerLink link, StationsReply.Station station) {
@@ -46,25 +47,19 @@ record TopicLoss(BrokerLink link, StationsReply.Station station) {
     /// Includes the topics that were just cleared, and those whose message is older than the station.
     private @Nullable Long countRetained(String pattern) {
         // The offset leaves out the list of subjects.
-        byte[] request = Json.bytes(Map.of("subjects_filter", pattern, "offset", Integer.MAX_VALUE));
-        JsonNode info;
+        Map<String, ?> request = Map.of("subjects_filter", pattern, "offset", Integer.MAX_VALUE);
         try {
-            info = Json.mapper().readTree(link.request("$JS.API.STREAM.INFO." + RETAINED_STREAM, request, TIMEOUT));
-        } catch (BrokerException _) {
+            return new JetStreamApi(link, TIMEOUT)
+                    .request("STREAM.INFO." + RETAINED_STREAM, request)
+                    .ifFound()
+                    .map(info -> info.path("total").asLong(0))
+                    .orElse(0L);
+        } catch (BrokerException | Refusal _) {
             return null;
         }
-        JsonNode error = info.path("error");
-        if (error.isObject() && error.path("code").asInt(0) != 404) {
-            return null;
-        }
-        return info.path("total").asLong(0);
     }
 
     private boolean copiesBacklogs() {
-        return Json.mapper()
-                .readTree(link.request("$SM.API.CLUSTER", new byte[0], TIMEOUT))
-                .findValues("featureLevel")
-                .stream()
-                .anyMatch(level -> level.asInt(0) >= COPIES_FEATURE_LEVEL);
+        return NodeVersions.read(link, TIMEOUT).hasFeatureLevel(COPIES_FEATURE_LEVEL);
     }
 }

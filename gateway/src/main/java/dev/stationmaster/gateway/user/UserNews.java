@@ -1,15 +1,13 @@
 package dev.stationmaster.gateway.user;
 
-import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.auth.KnownUsers;
 import dev.stationmaster.gateway.auth.Sessions;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.NodeVersions;
 import dev.stationmaster.metadata.MetadataException;
 import java.time.Duration;
-import java.util.Map;
-import tools.jackson.databind.JsonNode;
 
 /// Sees to it that a stored change of a user counts everywhere. Thread-safe.
 public final class UserNews {
@@ -51,13 +49,8 @@ public final class UserNews {
     /// A node that is away tells no version, and learns of the users before it takes clients again.
     private boolean brokersHave(long version) {
         try {
-            JsonNode cluster =
-                    Json.mapper().readTree(link.request("$SM.API.CLUSTER", Json.bytes(Map.of()), ANSWER_TIME));
-            return cluster.path("nodes")
-                    .valueStream()
-                    .filter(node -> node.has("usersVersion"))
-                    .allMatch(node -> known.isContainedIn(
-                            version, node.path("usersVersion").asLong()));
+            return NodeVersions.read(link, ANSWER_TIME).nodes().stream()
+                    .allMatch(node -> node.usersVersion() == null || known.isContainedIn(version, node.usersVersion()));
         } catch (BrokerException | MetadataException _) {
             return false;
         }
