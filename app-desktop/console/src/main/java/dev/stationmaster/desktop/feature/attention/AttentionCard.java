@@ -23,10 +23,13 @@ import dev.stationmaster.gateway.contract.AttentionView.Expected;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -45,6 +48,7 @@ public final class AttentionCard implements ClusterPageExtension {
     private final Drawing noteDrawing = new Drawing();
     private final Card card;
     private Map<Object, AttentionRow> rowsByKey = Map.of();
+    private final Set<String> unfoldedKinds = new HashSet<>();
     private boolean areMarksShown;
 
     public AttentionCard(Desk desk, Lifetime life, AttentionModel model, Remedies remedies, Clock clock) {
@@ -109,10 +113,20 @@ public final class AttentionCard implements ClusterPageExtension {
                 () -> note.getChildren().setAll(new Icon(glyph, 12, "tone-" + tone), Labels.paragraph(text, "muted")));
     }
 
+    /// Three or more items of a kind are folded into the worst one and a count, unless one of them is critical.
     private void showItems(AttentionView view) {
         Map<Object, AttentionRow> next = new LinkedHashMap<>();
         for (int i = 0; i < view.items().size(); i++) {
             Item item = view.items().get(i);
+            List<Item> alike = view.items().stream()
+                    .filter(other -> other.kind().equals(item.kind()))
+                    .toList();
+            boolean isFolded = alike.size() > 2
+                    && !unfoldedKinds.contains(item.kind())
+                    && alike.stream().noneMatch(other -> other.severity().equals(AttentionView.CRITICAL));
+            if (isFolded && next.containsKey(List.of(item.kind()))) {
+                continue;
+            }
             Object key = List.of(
                     item.kind(),
                     item.severity(),
@@ -123,8 +137,12 @@ public final class AttentionCard implements ClusterPageExtension {
             // Items of a kind that this release does not know may differ only in their text.
             row(next.containsKey(key) ? List.of(key, i) : key, next, () -> itemRow(item))
                     .show(AttentionText.title(item), AttentionText.detail(item, clock.millis()));
-            if (view.moreAfter(i) > 0) {
-                row(item.kind(), next, () -> moreRow(item))
+            if (isFolded) {
+                int hidden = alike.size() - 1 + view.more().getOrDefault(item.kind(), 0);
+                row(List.of(item.kind()), next, () -> moreRow(item, List.of(unfold(item.kind()))))
+                        .show(AttentionText.more(item.kind(), hidden), "");
+            } else if (view.moreAfter(i) > 0) {
+                row(item.kind(), next, () -> moreRow(item, List.of()))
                         .show(AttentionText.more(item.kind(), view.moreAfter(i)), "");
             }
         }
@@ -187,10 +205,18 @@ public final class AttentionCard implements ClusterPageExtension {
         return new AttentionRow("attention-" + item.kind(), item.severity(), offered);
     }
 
-    private AttentionRow moreRow(Item last) {
+    private Remedy unfold(String kind) {
+        return new Remedy("unfold", t("attention.expected.show"), () -> {
+            unfoldedKinds.add(kind);
+            show(model.state());
+        });
+    }
+
+    private AttentionRow moreRow(Item last, List<Remedy> further) {
         return new AttentionRow(
                 "attention-more-" + last.kind(),
                 last.severity(),
-                remedies.ofMore(last.kind()).stream().toList());
+                Stream.concat(remedies.ofMore(last.kind()).stream(), further.stream())
+                        .toList());
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
@@ -108,6 +109,24 @@ class AttentionCardTest {
 
         assertThat(texts("#attention"))
                 .endsWith("Certificate A expires.", "Certificate B expires.", "1 more of this kind");
+    }
+
+    @Test
+    void likeItemsAreFoldedUnlessTheyAreCritical() throws Exception {
+        show(() -> new AttentionView(three("critical"), Map.of(), List.of()));
+        assertThat(texts("#attention")).endsWith("A", "B", "C");
+
+        show(() -> new AttentionView(three("warning"), Map.of("quota", 4), List.of()));
+        assertThat(texts("#attention")).endsWith("A", "6 more of this kind", "Show");
+
+        press("more-quota-unfold");
+        assertThat(texts("#attention")).endsWith("A", "B", "C", "4 more of this kind");
+    }
+
+    private static List<Item> three(String severity) {
+        return Stream.of("A", "B", "C")
+                .map(name -> Item.builder("quota", severity, name).subject(name).build())
+                .toList();
     }
 
     @Test
