@@ -77,7 +77,7 @@ public final class NodeCheck implements AttentionCheck {
                 .nodes(List.of(node.id()))
                 .sinceMillis(since);
         return Optional.of(
-                status.isDown() && !RecoveryAdvice.isDiskLost(node.reason())
+                status.isDown() && !RecoveryAdvice.NodeState.of(node).hasLostDisk()
                         ? item.remedy("Start the node.", "node", "start", String.valueOf(node.id()))
                                 .build()
                         : item.remedy("Run the doctor for the next step.", "doctor")

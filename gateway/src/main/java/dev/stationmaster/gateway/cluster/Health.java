@@ -152,7 +152,9 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
         /// Empty unless one of these nodes has lost its disk; otherwise it starts with a space.
         private String lostDiskRemedy(List<Integer> ids) {
             return advice.lostDiskRemedy()
-                    .filter(_ -> ids.stream().anyMatch(id -> RecoveryAdvice.isDiskLost(node(id).reason())))
+                    .filter(_ -> ids.stream()
+                            .anyMatch(
+                                    id -> RecoveryAdvice.NodeState.of(node(id)).hasLostDisk()))
                     .map(remedy -> " " + remedy)
                     .orElse("");
         }

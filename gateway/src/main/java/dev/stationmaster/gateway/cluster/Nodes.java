@@ -158,7 +158,7 @@ final class Nodes {
 
     private static ClusterView.@Nullable Exit exit(SupervisorStatus.@Nullable Node process) {
         SupervisorStatus.Exit exit = process == null ? null : process.lastExit();
-        return exit == null ? null : new ClusterView.Exit(exit.code(), exit.at());
+        return exit == null ? null : new ClusterView.Exit(exit.code(), exit.at(), exit.failureCode());
     }
 
     /// Without the port -1 of what is not served.

@@ -5,11 +5,13 @@ import dev.stationmaster.gateway.contract.NodeStatus;
 import dev.stationmaster.gateway.contract.Quorum;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Why nodes are down and what brings them back. The cluster's status sentence, the doctor and the console's buttons
-/// all follow it. It needs only the states and reasons that supervisors of every release report. Immutable.
+/// all follow it. Immutable.
 public final class RecoveryAdvice {
     /// What brings a node back.
     public enum Step {
@@ -23,7 +25,27 @@ public final class RecoveryAdvice {
     }
 
     /// @param state and `reason` as in [ClusterView.Node]
-    public record NodeState(int id, String state, String reason) {}
+    /// @param failureCode as in [ClusterView.Exit]
+    public record NodeState(
+            int id, String state, String reason, @Nullable String failureCode) {
+        public NodeState(int id, String state, String reason) {
+            this(id, state, reason, null);
+        }
+
+        public static NodeState of(ClusterView.Node node) {
+            ClusterView.Exit exit = node.lastExit();
+            return new NodeState(node.id(), node.state(), node.reason(), exit == null ? null : exit.failureCode());
+        }
+
+        /// Whether it refuses to start until its disk is restored or replaced.
+        public boolean hasLostDisk() {
+            return failureCode == null ? isDiskLost(reason) : LOST_DISK_CODES.contains(failureCode);
+        }
+    }
+
+    /// The codes of a node that cannot start until its disk is restored or replaced.
+    public static final Set<String> LOST_DISK_CODES =
+            Set.of("SM-DISK-IDENTITY", "SM-RAFT-STATE-LOST", "SM-RAFT-LOG-DAMAGED");
 
     /// The commands of [Step#RECOVER]. They change no data until `--yes` is added.
     public static final List<List<String>> RECOVER_COMMANDS = List.of(List.of("down"), List.of("recover"));
@@ -52,9 +74,7 @@ public final class RecoveryAdvice {
     }
 
     static List<NodeState> states(List<ClusterView.Node> nodes) {
-        return nodes.stream()
-                .map(node -> new NodeState(node.id(), node.state(), node.reason()))
-                .toList();
+        return nodes.stream().map(NodeState::of).toList();
     }
 
     public static List<List<Integer>> members(List<ClusterView.Group> groups) {
@@ -64,7 +84,7 @@ public final class RecoveryAdvice {
                 .toList();
     }
 
-    /// Whether a node with this reason refuses to start until its disk is restored or replaced.
+    /// For a reason without a failure code, as from a supervisor of an earlier release. See [NodeState#hasLostDisk].
     public static boolean isDiskLost(String reason) {
         return LOST_DISK_REMEDY.matcher(reason).find();
     }
@@ -88,13 +108,13 @@ public final class RecoveryAdvice {
         if (isStartFailure(node.reason())) {
             return name + " cannot start: " + reason + ".";
         }
-        return switch (node.state()) {
-            case "healthy" -> name + " is not in sync.";
-            case "degraded" -> name + " is degraded: " + reason + ".";
-            case "starting" -> name + " is starting.";
-            case "unknown", "unreachable" -> name + " is not responding.";
-            case "stopped", "killed", "restarting" -> name + " is down.";
-            default -> name + " is down: " + reason + ".";
+        return switch (NodeStatus.of(node.state())) {
+            case HEALTHY -> name + " is not in sync.";
+            case DEGRADED -> name + " is degraded: " + reason + ".";
+            case STARTING -> name + " is starting.";
+            case UNKNOWN -> name + " is not responding.";
+            case STOPPED, KILLED, RESTARTING -> name + " is down.";
+            case CRASHED -> name + " is down: " + reason + ".";
         };
     }
 
@@ -131,11 +151,11 @@ public final class RecoveryAdvice {
     }
 
     private Step step(NodeState node) {
-        if (!isDiskLost(node.reason())) {
+        if (!node.hasLostDisk()) {
             return Step.START;
         }
         List<NodeState> intact =
-                nodes.stream().filter(other -> !isDiskLost(other.reason())).toList();
+                nodes.stream().filter(other -> !other.hasLostDisk()).toList();
         if (!haveQuorum(intact, node.id())) {
             return Step.RECOVER;
         }

@@ -213,7 +213,13 @@ public record ClusterView(
     }
 
     /// How a node's process ended last.
-    public record Exit(int code, long atMillis) {}
+    ///
+    /// @param failureCode as in [SupervisorStatus.Exit]
+    public record Exit(int code, long atMillis, @Nullable String failureCode) {
+        public Exit(int code, long atMillis) {
+            this(code, atMillis, null);
+        }
+    }
 
     /// @param name `gateway` or `database`
     /// @param state `healthy`, `degraded` or `down`

@@ -284,7 +284,13 @@ public record SupervisorStatus(
     }
 
     /// @param at milliseconds since 1970
-    public record Exit(int code, long at) {}
+    /// @param failureCode with which it refused to start, such as `SM-DISK-IDENTITY`; `""` if it did not, or was
+    /// started or stopped since; null from a supervisor of an earlier release
+    public record Exit(int code, long at, @Nullable String failureCode) {
+        public Exit(int code, long at) {
+            this(code, at, null);
+        }
+    }
 
     /// @param pid null when it does not run, or is not ours
     /// @param port 0 where it is not ours

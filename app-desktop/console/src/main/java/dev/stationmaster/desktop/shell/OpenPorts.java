@@ -3,14 +3,13 @@ package dev.stationmaster.desktop.shell;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.NodeStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// The ports of the first node that responds and of the services that do, with their names.
 public final class OpenPorts {
-    private static final Set<String> RESPONDING = Set.of("healthy", "degraded");
 
     /// In the order in which the gateway reports its ports.
     private static final List<String> GATEWAY_KEYS = List.of("port.rest", "port.dashboard", "port.metrics");
@@ -26,10 +25,10 @@ public final class OpenPorts {
     /// Those that users need most come first, because a narrow window shows only the first few.
     static List<Port> of(ClusterView view) {
         Optional<ClusterView.Node> node = view.nodes().stream()
-                .filter(one -> RESPONDING.contains(one.state()))
+                .filter(one -> NodeStatus.of(one.state()).isServing())
                 .findFirst();
         List<Port> services = view.services().stream()
-                .filter(service -> RESPONDING.contains(service.state()))
+                .filter(service -> NodeStatus.of(service.state()).isServing())
                 .flatMap(service -> of(service).stream())
                 .toList();
         List<Port> ports = new ArrayList<>();

@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.TaskRunner;
 import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.NodeStatus;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -102,6 +103,6 @@ public final class ShellModel extends LiveModel<ClusterView> {
     }
 
     private static boolean serves(ClusterView.Node node) {
-        return node.state().equals("healthy") || node.state().equals("degraded");
+        return NodeStatus.of(node.state()).isServing();
     }
 }

@@ -17,9 +17,6 @@ final class NodeReplacement {
     /// The code of a node whose Raft log fails its checksums.
     static final String DAMAGED_LOG = "SM-RAFT-LOG-DAMAGED";
 
-    /// The codes of a node that cannot start until its disk is restored or replaced.
-    static final Set<String> LOST_DISK = Set.of("SM-DISK-IDENTITY", "SM-RAFT-STATE-LOST", DAMAGED_LOG);
-
     private static final Logger LOG = LoggerFactory.getLogger(NodeReplacement.class);
     private static final int NAMES_MAX = 20;
 

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.gateway.cluster.RecoveryAdvice;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,7 @@ final class NodeStarts {
         }
         boolean disksLost = causes.stream()
                 .anyMatch(cause -> cause instanceof ClusterException refusal
-                        && NodeReplacement.LOST_DISK.contains(refusal.code()));
+                        && RecoveryAdvice.LOST_DISK_CODES.contains(refusal.code()));
         String text = causes.size() + " of " + count + " nodes failed to start, so there is no quorum. "
                 + (disksLost
                         ? "`node replace` needs a quorum: restore the disks, or run `stationmaster recover`. "

@@ -77,7 +77,7 @@ final class StatusReport {
                 node.child().map(Child::pid).orElse(null),
                 node.restarts(),
                 node.lastExit()
-                        .map(exit -> new SupervisorStatus.Exit(exit.code(), exit.at()))
+                        .map(exit -> new SupervisorStatus.Exit(exit.code(), exit.at(), node.failureCode()))
                         .orElse(null),
                 node.startedAt(),
                 plan.address(PortKey.CLIENT, number),

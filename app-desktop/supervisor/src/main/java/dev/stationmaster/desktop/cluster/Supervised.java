@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.gateway.cluster.RecoveryAdvice;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -221,7 +222,7 @@ final class Supervised {
             ended();
             return;
         }
-        if (NodeReplacement.LOST_DISK.contains(failureCode)) {
+        if (RecoveryAdvice.LOST_DISK_CODES.contains(failureCode)) {
             transition(State.CRASHED, reason);
             return;
         }

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.doctor;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.cluster.RecoveryAdvice;
 import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.NodeStatus;
 import dev.stationmaster.gateway.contract.Quorum;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,14 +39,14 @@ final class NodeChecks {
     }
 
     private static boolean isFailed(NodeFacts node) {
-        return node.isSilent() || node.state().equals("crashed") || node.state().equals("restarting");
+        return node.isSilent() || node.status() == NodeStatus.CRASHED || node.status() == NodeStatus.RESTARTING;
     }
 
     private static String describe(NodeFacts node) {
-        String state = switch (node.state()) {
-            case "unknown", "unreachable" -> "is not responding";
-            case "crashed" -> RecoveryAdvice.isStartFailure(node.reason()) ? "cannot start" : "crashed";
-            case "killed" -> "was killed";
+        String state = switch (node.status()) {
+            case UNKNOWN -> "is not responding";
+            case CRASHED -> RecoveryAdvice.isStartFailure(node.reason()) ? "cannot start" : "crashed";
+            case KILLED -> "was killed";
             default -> "is " + node.state();
         };
         boolean hasReason = !node.reason().isEmpty() && !node.reason().endsWith("on request");
@@ -84,10 +85,7 @@ final class NodeChecks {
 
     private static Remedy lostDiskRemedy(List<NodeFacts> nodes, List<ClusterView.Group> groups) {
         RecoveryAdvice advice = new RecoveryAdvice(
-                nodes.stream()
-                        .map(node -> new RecoveryAdvice.NodeState(node.id(), node.state(), node.reason()))
-                        .toList(),
-                RecoveryAdvice.members(groups));
+                nodes.stream().map(NodeFacts::recoveryState).toList(), RecoveryAdvice.members(groups));
         String text = advice.lostDiskRemedy().orElse("Check again when the node has exited.");
         if (!advice.nodes(RecoveryAdvice.Step.RECOVER).isEmpty()) {
             return Remedy.manual(text, RecoveryAdvice.RECOVER_COMMANDS);

@@ -14,16 +14,30 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param state as in [ClusterView.Node]
 record NodeFacts(
-        int id, String state, String reason, @Nullable NodeHealth health) {
+        int id,
+        String state,
+        String reason,
+        @Nullable NodeHealth health,
+        @Nullable String failureCode) {
     static List<NodeFacts> of(SupervisorStatus status) {
         return status.nodes().stream()
-                .map(node -> new NodeFacts(node.id(), node.state(), node.reason(), node.health()))
+                .map(node -> new NodeFacts(
+                        node.id(),
+                        node.state(),
+                        node.reason(),
+                        node.health(),
+                        node.lastExit() == null ? null : node.lastExit().failureCode()))
                 .toList();
     }
 
     static List<NodeFacts> of(ClusterView view) {
         return view.nodes().stream()
-                .map(node -> new NodeFacts(node.id(), node.state(), node.reason(), node.health()))
+                .map(node -> new NodeFacts(
+                        node.id(),
+                        node.state(),
+                        node.reason(),
+                        node.health(),
+                        node.lastExit() == null ? null : node.lastExit().failureCode()))
                 .toList();
     }
 
@@ -46,7 +60,11 @@ record NodeFacts(
 
     /// Whether it refuses to start until its disk is restored or replaced.
     boolean hasLostDisk() {
-        return !responds() && RecoveryAdvice.isDiskLost(reason);
+        return !responds() && recoveryState().hasLostDisk();
+    }
+
+    RecoveryAdvice.NodeState recoveryState() {
+        return new RecoveryAdvice.NodeState(id, state, reason, failureCode);
     }
 
     /// Empty if it reports no replica of the group.

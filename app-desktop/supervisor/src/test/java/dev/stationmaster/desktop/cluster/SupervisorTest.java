@@ -422,6 +422,7 @@ class SupervisorTest {
         await().atMost(Duration.ofSeconds(60)).until(() -> node(3).state(), "crashed"::equals);
         assertThat(node(3).restarts()).isZero();
         assertThat(node(3).reason()).contains("its disk is lost");
+        assertThat(node(3).lastExit().failureCode()).isEqualTo("SM-DISK-IDENTITY");
         assertThatThrownBy(() -> running.node("node-replace", 2)).hasMessageContaining("no quorum: meta, r3-1");
 
         running.node("node-replace", 3);

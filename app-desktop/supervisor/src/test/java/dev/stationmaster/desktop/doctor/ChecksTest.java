@@ -46,7 +46,7 @@ class ChecksTest {
                         new NodeHealth.Finding(NodeHealth.Finding.MEMORY_FULL, "streams use 146 MiB"),
                         new NodeHealth.Finding(NodeHealth.Finding.DISK_FULL, "its disk is full")),
                 List.of());
-        List<NodeFacts> nodes = List.of(running(1, IN_SYNC), new NodeFacts(2, "degraded", "", full));
+        List<NodeFacts> nodes = List.of(running(1, IN_SYNC), node(2, "degraded", "", full));
 
         assertThat(NodeChecks.memoryFull(nodes, RESTART).orElseThrow().text()).contains("Node 2", "146 MiB");
         assertThat(NodeChecks.diskFull(nodes).orElseThrow().text()).contains("node 2");
@@ -57,7 +57,7 @@ class ChecksTest {
     void aNodeThatReportsAClockProblemIsNamed() {
         NodeHealth wrong = new NodeHealth(
                 List.of(new NodeHealth.Finding(NodeHealth.Finding.CLOCK, "its clock is 1h0m0s behind")), List.of());
-        List<NodeFacts> nodes = List.of(running(1, IN_SYNC), new NodeFacts(2, "degraded", "", wrong));
+        List<NodeFacts> nodes = List.of(running(1, IN_SYNC), node(2, "degraded", "", wrong));
 
         assertThat(NodeChecks.clockProblem(nodes).orElseThrow().text()).contains("Node 2", "1h0m0s behind");
         assertThat(NodeChecks.clockProblem(nodes.subList(0, 1))).isEmpty();
@@ -76,8 +76,7 @@ class ChecksTest {
     @Test
     void onlyANodeWithItsDiskIsStartedAutomatically() {
         Remedy start = NodeChecks.nodes(
-                        List.of(running(1, IN_SYNC), new NodeFacts(2, "crashed", "exited with code 137", null)),
-                        List.of())
+                        List.of(running(1, IN_SYNC), node(2, "crashed", "exited with code 137", null)), List.of())
                 .remedy();
         Remedy replace = NodeChecks.nodes(List.of(running(1, IN_SYNC), lostDisk(2), running(3, IN_SYNC)), List.of())
                 .remedy();
@@ -90,8 +89,8 @@ class ChecksTest {
 
     @Test
     void aStoppedNodeIsStartedBeforeASilentOneIsTouched() {
-        List<NodeFacts> nodes = List.of(
-                running(1, IN_SYNC), new NodeFacts(2, "unknown", "", null), new NodeFacts(3, "stopped", "", null));
+        List<NodeFacts> nodes =
+                List.of(running(1, IN_SYNC), node(2, "unknown", "", null), node(3, "stopped", "", null));
         Finding replicas = NodeChecks.replicas(nodes, List.of());
         assertThat(replicas.text()).endsWith("Whether the cluster has a quorum is unknown.");
         assertThat(List.of(replicas, NodeChecks.nodes(nodes, List.of())))
@@ -101,13 +100,13 @@ class ChecksTest {
 
     @Test
     void aSilentNodeIsKilledOnlyIfTheOthersHaveAQuorum() {
-        NodeFacts silent = new NodeFacts(2, "unknown", "", null);
+        NodeFacts silent = node(2, "unknown", "", null);
         assertThat(NodeChecks.nodes(List.of(running(1, IN_SYNC), silent, running(3, IN_SYNC)), List.of())
                         .remedy()
                         .commands())
                 .contains(List.of("node", "kill", "2"));
         for (String third : List.of("unknown", "restarting", "starting")) {
-            List<NodeFacts> nodes = List.of(running(1, IN_SYNC), silent, new NodeFacts(3, third, "", null));
+            List<NodeFacts> nodes = List.of(running(1, IN_SYNC), silent, node(3, third, "", null));
             assertThat(List.of(NodeChecks.nodes(nodes, List.of()), NodeChecks.replicas(nodes, List.of())))
                     .flatExtracting(finding -> finding.remedy().commands())
                     .extracting(List::getFirst)
@@ -122,7 +121,7 @@ class ChecksTest {
         NodeFacts behind = running(2, replica(NodeHealth.Replica.BEHIND, 5));
 
         assertThat(List.of(
-                        NodeChecks.nodes(List.of(first, new NodeFacts(2, "unknown", "", null), recovering), List.of()),
+                        NodeChecks.nodes(List.of(first, node(2, "unknown", "", null), recovering), List.of()),
                         NodeChecks.replicas(List.of(first, behind, recovering), List.of())))
                 .flatExtracting(finding -> finding.remedy().commands())
                 .extracting(List::getFirst)
@@ -138,8 +137,8 @@ class ChecksTest {
         NodeHealth.Replica other =
                 new NodeHealth.Replica("r3-3", NodeHealth.Replica.IN_SYNC, true, 0L, 0, 0, 0, 0, 0, 0);
         List<NodeFacts> nodes = List.of(
-                new NodeFacts(1, "unknown", "", null),
-                new NodeFacts(2, "unknown", "", null),
+                node(1, "unknown", "", null),
+                node(2, "unknown", "", null),
                 running(3, IN_SYNC),
                 running(4, other),
                 running(5, other));
@@ -153,26 +152,26 @@ class ChecksTest {
         assertThat(twoLost.remedy().commands()).containsExactly(List.of("down"), List.of("recover"));
         assertThat(twoLost.text()).doesNotContain("node replace");
 
-        List<NodeFacts> silent = List.of(running(1, IN_SYNC), new NodeFacts(2, "unknown", "", null), lostDisk(3));
+        List<NodeFacts> silent = List.of(running(1, IN_SYNC), node(2, "unknown", "", null), lostDisk(3));
         assertThat(NodeChecks.nodes(silent, List.of()).remedy().commands()).containsExactly(List.of("status"));
     }
 
     @Test
     void replicasAreOkOnlyIfAllReportInSync() {
         NodeFacts first = running(1, IN_SYNC);
-        NodeFacts down = new NodeFacts(3, "stopped", "", null);
+        NodeFacts down = node(3, "stopped", "", null);
 
         assertThat(NodeChecks.replicas(List.of(first), List.of()).status()).isEqualTo(Finding.Status.OK);
         assertThat(NodeChecks.replicas(List.of(first, running(2, replica(NodeHealth.Replica.BEHIND, 1_200))), List.of())
                         .text())
                 .isEqualTo("The replica of Raft group r3-1 on node 2 is behind by 1,200 log entries.");
-        assertThat(NodeChecks.replicas(List.of(first, new NodeFacts(2, "healthy", "", null)), List.of())
+        assertThat(NodeChecks.replicas(List.of(first, node(2, "healthy", "", null)), List.of())
                         .status())
                 .isEqualTo(Finding.Status.UNKNOWN);
         assertThat(NodeChecks.replicas(List.of(first, running(2, IN_SYNC), down), List.of())
                         .status())
                 .isEqualTo(Finding.Status.WARNING);
-        assertThat(NodeChecks.replicas(List.of(first, new NodeFacts(2, "stopped", "", null), down), List.of())
+        assertThat(NodeChecks.replicas(List.of(first, node(2, "stopped", "", null), down), List.of())
                         .status())
                 .isEqualTo(Finding.Status.FAILED);
     }
@@ -205,13 +204,25 @@ class ChecksTest {
                         Finding.Status.OK, Finding.Status.WARNING, Finding.Status.FAILED, Finding.Status.FAILED);
     }
 
+    private static NodeFacts node(int id, String state, String reason, NodeHealth health) {
+        return new NodeFacts(id, state, reason, health, null);
+    }
+
+    @Test
+    void theFailureCodeDecidesWhetherADiskIsLost() {
+        assertThat(new NodeFacts(3, "crashed", "worded differently", null, "SM-DISK-IDENTITY").hasLostDisk())
+                .isTrue();
+        assertThat(new NodeFacts(3, "crashed", lostDisk(3).reason(), null, "SM-PORT-TAKEN").hasLostDisk())
+                .isFalse();
+    }
+
     private static NodeFacts lostDisk(int id) {
         String reason = "node-" + id + " failed to start: No state; run `stationmaster node replace " + id + "`";
-        return new NodeFacts(id, "crashed", reason, null);
+        return node(id, "crashed", reason, null);
     }
 
     private static NodeFacts running(int id, NodeHealth.Replica replica) {
-        return new NodeFacts(id, "healthy", "", new NodeHealth(List.of(), List.of(replica)));
+        return node(id, "healthy", "", new NodeHealth(List.of(), List.of(replica)));
     }
 
     private static NodeHealth.Replica replica(String state, long lag) {

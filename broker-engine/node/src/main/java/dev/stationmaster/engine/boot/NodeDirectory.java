@@ -97,7 +97,7 @@ final class NodeDirectory {
             return topology.get();
         } catch (StartFailure unreadable) {
             throw unreadable.code().equals("SM-DATA")
-                    ? new StartFailure("SM-DATA", unreadable.getMessage() + "; " + remedy(), unreadable)
+                    ? new StartFailure("SM-RAFT-STATE-LOST", unreadable.getMessage() + "; " + remedy(), unreadable)
                     : unreadable;
         }
     }

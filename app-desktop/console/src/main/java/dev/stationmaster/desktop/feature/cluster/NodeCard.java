@@ -12,6 +12,7 @@ import dev.stationmaster.desktop.link.ConsoleLink.NodeAction;
 import dev.stationmaster.gateway.cluster.RecoveryAdvice;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ClusterView.Node;
+import dev.stationmaster.gateway.contract.NodeStatus;
 import java.util.List;
 import java.util.function.BiConsumer;
 import javafx.geometry.Pos;
@@ -143,7 +144,7 @@ final class NodeCard extends VBox {
     }
 
     static boolean serves(Node node) {
-        return node.state().equals("healthy") || node.state().equals("degraded");
+        return NodeStatus.of(node.state()).isServing();
     }
 
     private void meter(int index, @Nullable Double fraction, String text) {
@@ -153,11 +154,12 @@ final class NodeCard extends VBox {
 
     /// What can be done to a node in its state; for one that is down, the remedy comes first.
     static List<NodeAction> actions(Node node, int clusterSize) {
-        if (node.state().equals("crashed")) {
+        NodeStatus status = NodeStatus.of(node.state());
+        if (status == NodeStatus.CRASHED) {
             if (clusterSize == 1) {
                 return List.of(NodeAction.START);
             }
-            return RecoveryAdvice.isDiskLost(node.reason())
+            return RecoveryAdvice.NodeState.of(node).hasLostDisk()
                     ? List.of(NodeAction.REPLACE, NodeAction.START)
                     : List.of(NodeAction.START, NodeAction.REPLACE);
         }
@@ -166,10 +168,7 @@ final class NodeCard extends VBox {
                     ? List.of(NodeAction.STOP, NodeAction.KILL, NodeAction.RESTART)
                     : List.of(NodeAction.STOP, NodeAction.KILL, NodeAction.RESTART, NodeAction.STEP_DOWN);
         }
-        boolean runs = node.state().equals("starting")
-                || node.state().equals("unreachable")
-                || node.state().equals("unknown");
-        return runs ? List.of(NodeAction.STOP, NodeAction.KILL) : List.of(NodeAction.START);
+        return status.isDown() ? List.of(NodeAction.START) : List.of(NodeAction.STOP, NodeAction.KILL);
     }
 
     private void actions(List<NodeAction> possible, boolean busy) {
@@ -204,7 +203,7 @@ final class NodeCard extends VBox {
         if (exit == null) {
             return word;
         }
-        if (RecoveryAdvice.isDiskLost(node.reason())) {
+        if (RecoveryAdvice.NodeState.of(node).hasLostDisk()) {
             return t("cluster.disk.lost");
         }
         String since = Figures.span(nowMillis - exit.atMillis());
