@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// What does not arrive is tried again after 1, 2, 4 … s or the receiver's `Retry-After`, whichever is longer,
 /// together with what came meanwhile. After ten minutes without success all that waits is dropped, except for
-/// notices of losses, and the next notice is tried anew.
+/// notices of losses, and the next notice gets its own retries.
 final class Outlet implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Outlet.class);
     private static final long GIVE_UP_MILLIS = Duration.ofMinutes(10).toMillis();

@@ -187,7 +187,8 @@ class OrderByKeyApiTest {
                 assertThat(states("blocked")).containsExactly("inflight", "waiting", "settled", "waiting", "inflight"));
         assertThat(peek("blocked", "g")).containsExactly(1L, 2L, 4L, 5L);
         assertThat(link.journey("blocked", 1, 2).groups().getFirst().state()).isEqualTo("waiting");
-        assertThat(link.group("blocked", "g").ledger().waiting()).isEqualTo(2);
+        eventually(
+                () -> assertThat(link.group("blocked", "g").ledger().waiting()).isEqualTo(2));
 
         first.term();
         member.pull(1);

@@ -8,8 +8,10 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import dev.stationmaster.engine.contract.StoredKind;
 import dev.stationmaster.engine.stationclient.RecordTable;
+import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.api.NotificationEndpoints;
 import dev.stationmaster.gateway.api.ScheduleEndpoints;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterDefinitions;
 import dev.stationmaster.gateway.contract.DefinitionsRequest;
 import dev.stationmaster.gateway.contract.NotificationRequest;
@@ -194,12 +196,21 @@ class StoredKindsTest {
                                 .isEmpty());
             case SETTING ->
                 new Sample(
-                        c -> c.nodes.stores().settings().put(RowRetention.DEAD_LETTER_HOURS, "99"),
+                        c -> {
+                            c.nodes.stores().settings().put(RowRetention.DEAD_LETTER_HOURS, "99");
+                            c.api.execute(AttentionEndpoints.EXPECT
+                                    .call()
+                                    .body(new AttentionView.Expected("node-down", "node-3", "")));
+                        },
                         c -> c.nodes
-                                .stores()
-                                .settings()
-                                .get(RowRetention.DEAD_LETTER_HOURS)
-                                .equals(Optional.of("99")));
+                                        .stores()
+                                        .settings()
+                                        .get(RowRetention.DEAD_LETTER_HOURS)
+                                        .equals(Optional.of("99"))
+                                && c.api.send(AttentionEndpoints.LIST.call())
+                                                .expected()
+                                                .size()
+                                        == 1);
         };
     }
 

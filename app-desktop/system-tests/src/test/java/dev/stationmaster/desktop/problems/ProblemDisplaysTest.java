@@ -29,6 +29,7 @@ import dev.stationmaster.gateway.notify.WebhookDisplay;
 import dev.stationmaster.metadata.MetadataStatus;
 import dev.stationmaster.testing.ProductClasses;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ class ProblemDisplaysTest {
         }
     }
 
-    private static final List<Row> ROWS = List.of(
+    static final List<Row> ROWS = List.of(
             new Row("lost-messages", "Lost 2 messages", Exemption.NONE, c -> c.losses.add(loss("lost-messages"))),
             new Row(
                     "recreated-streams",
@@ -176,6 +177,18 @@ class ProblemDisplaysTest {
         assertListed(row, cluster);
     }
 
+    @Test
+    void version1OfTheOpenProblemsIsRead() throws IOException {
+        Files.writeString(directory.resolve("problems.json"), """
+                {"formatVersion":1,"open":[{"check":"nodes","kind":"node-down","subject":"node-3",
+                "text":"Node 3 is down.","station":"","node":3,"lossMillis":0}]}
+                """);
+
+        assertThat(WebhookDisplay.poll(new ScriptedCluster().list(), directory))
+                .extracting(Notice::text)
+                .containsExactly("Cleared: Node 3 is down.");
+    }
+
     private void assertListed(Row row, ScriptedCluster cluster) throws IOException {
         AttentionView view = view(cluster);
         assertThat(view.items()).extracting(AttentionView.Item::kind).containsExactly(row.kind());
@@ -184,6 +197,7 @@ class ProblemDisplaysTest {
         assertThat(StatusDisplay.of(view)).contains(row.words());
         assertThat(view.hasNoAlarm()).as("status --strict").isEqualTo(row.exemption() == Exemption.INFO);
         assertThat(AttentionText.title(item)).as("console").contains(row.words());
+        assertThat(AttentionText.detail(item, NOW)).as("console").isNotEmpty();
         assertThat(doctor(cluster).text()).contains(row.words());
         assertThat(doctor(cluster).isProblem()).isEqualTo(row.exemption() != Exemption.INFO);
         assertThat(metrics.scrape(cluster.picture(), view))
@@ -213,7 +227,7 @@ class ProblemDisplaysTest {
                 .allMatch(text -> text.contains(row.words()) && text.startsWith("Cleared") == hasEnded);
     }
 
-    private static AttentionView view(ScriptedCluster cluster) {
+    static AttentionView view(ScriptedCluster cluster) {
         return cluster.list().view(3, Rights.ROOT);
     }
 
