@@ -22,6 +22,8 @@ import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Method;
 import dev.stationmaster.engine.ClosedGroups;
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.FieldValue;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.boot.StationTestClient;
 import dev.stationmaster.engine.stationclient.Publication;

@@ -4,6 +4,8 @@ import static dev.stationmaster.engine.amqp.Clients.bytes;
 import static dev.stationmaster.engine.amqp.Clients.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.engine.amqpcodec.FieldTable;
+import dev.stationmaster.engine.amqpcodec.FieldValue;
 import dev.stationmaster.engine.stationclient.StationAdministration;
 import java.util.ArrayList;
 import java.util.List;
