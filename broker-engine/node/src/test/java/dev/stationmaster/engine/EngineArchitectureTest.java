@@ -302,7 +302,8 @@ class EngineArchitectureTest {
 
     @Test
     void vocabularyDependsOnNothingOfOurs() {
-        String[] words = rooms("subject", "message", "error", "time", "metrics", "contract", "input", "worker");
+        String[] words =
+                rooms("subject", "message", "error", "time", "metrics", "contract", "amqpcodec", "input", "worker");
         noClasses()
                 .that(resideInAnyPackage(words))
                 .should()

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 public record JetStreamApi(BrokerLink link, Duration timeout) {
     public static final int MESSAGE_NOT_FOUND = 10_037;
 
-    /// Nothing was done, and the request can be repeated.
+    /// A publish was not stored. Any other change may have been made, if the leader changed meanwhile.
     static final int TEMPORARILY_UNAVAILABLE = 10_008;
 
     /// @param operation the subject after `$JS.API.`
@@ -87,7 +87,8 @@ public record JetStreamApi(BrokerLink link, Duration timeout) {
                 throw new Refusal(
                         Refusal.Kind.UNAVAILABLE,
                         "SM-BROKERS-UNAVAILABLE",
-                        "The brokers cannot serve this request now (" + description() + ")");
+                        "The brokers could not complete the request (" + description()
+                                + "). If it is a change, check whether it took effect before retrying");
             }
             if (isError()) {
                 throw permanent.apply(description());

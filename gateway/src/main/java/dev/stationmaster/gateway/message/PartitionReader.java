@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import tools.jackson.databind.JsonNode;
 
 /// One partition of a station, read at its leader a page at a time: no cursor moves, nothing is consumed. Thread-safe.
 record PartitionReader(
@@ -68,10 +67,12 @@ record PartitionReader(
         if (response.errorCode() == JetStreamApi.MESSAGE_NOT_FOUND) {
             return Optional.empty();
         }
-        JsonNode found = response.orElseThrow(text -> response.isNotFound()
-                ? Refusal.unknownStation(station.name())
-                : unavailable("could not be read (" + text + ")"));
-        return Optional.of(StoredMessage.of(number(), found.path("message")));
+        if (response.isError()) {
+            throw response.isNotFound()
+                    ? Refusal.unknownStation(station.name())
+                    : unavailable("could not be read (" + response.description() + ")");
+        }
+        return Optional.of(StoredMessage.of(number(), response.json().path("message")));
     }
 
     private void check(BrowsePage.Result result, Object request) {

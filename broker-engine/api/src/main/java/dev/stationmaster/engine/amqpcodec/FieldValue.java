@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -173,6 +175,17 @@ public final class FieldValue {
     /// Empty for other types.
     public FieldTable table() {
         return encoded[0] == 'F' ? FieldTable.parse(content()) : FieldTable.EMPTY;
+    }
+
+    /// As [#table], with a replacement character for bytes of a name that are not valid UTF-8. The names of a nested
+    /// table are not validated when it is read.
+    public FieldTable lossyTable() {
+        Map<String, FieldValue> fields = new LinkedHashMap<>();
+        ByteBuf content = encoded[0] == 'F' ? content() : Unpooled.EMPTY_BUFFER;
+        while (content.isReadable()) {
+            fields.putIfAbsent(content.readString(content.readUnsignedByte(), StandardCharsets.UTF_8), read(content));
+        }
+        return new FieldTable(fields);
     }
 
     /// Empty for other types.

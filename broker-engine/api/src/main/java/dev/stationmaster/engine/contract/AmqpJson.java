@@ -55,7 +55,7 @@ final class AmqpJson {
             case 'D' -> BigDecimal.valueOf(in.getInt(1), Byte.toUnsignedInt(in.get()));
             case 'T' -> timestamp(in.getLong());
             case 'A' -> value.array().stream().map(AmqpJson::toJson).toList();
-            case 'F' -> toJson(value.table());
+            case 'F' -> toJson(value.lossyTable());
             case 'S', 'x' -> value.text().orElseGet(() -> Base64.getEncoder().encodeToString(in.array()));
             default -> value.integer().orElseThrow();
         };
@@ -90,7 +90,8 @@ final class AmqpJson {
             case Boolean flag -> FieldValue.of(flag.booleanValue());
             case Number number -> ofNumber(number, tag);
             case List<?> array -> checked(ofArray(array, previous == null ? List.of() : previous.array()));
-            case Map<?, ?> table -> checked(ofTable(table, previous == null ? FieldTable.EMPTY : previous.table()));
+            case Map<?, ?> table ->
+                checked(ofTable(table, previous == null ? FieldTable.EMPTY : previous.lossyTable()));
             default -> ofString(json.toString(), tag);
         };
     }

@@ -96,7 +96,8 @@ final class NodeDirectory {
         try {
             return topology.get();
         } catch (StartFailure unreadable) {
-            throw unreadable.code().equals("SM-DATA")
+            // A failure to read may be temporary.
+            throw unreadable.code().equals("SM-DATA") && !(unreadable.getCause() instanceof IOException)
                     ? new StartFailure("SM-RAFT-STATE-LOST", unreadable.getMessage() + "; " + remedy(), unreadable)
                     : unreadable;
         }

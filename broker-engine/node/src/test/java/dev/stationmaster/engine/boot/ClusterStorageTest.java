@@ -31,6 +31,20 @@ class ClusterStorageTest {
     }
 
     @Test
+    void aDamagedTopologyIsALostDiskButAnUnreadableOneIsNot() throws IOException {
+        ClusterStorage storage = formed(3);
+        Files.writeString(directory(2).resolve("topology.json"), "{");
+        Files.deleteIfExists(directory(3).resolve("topology.json"));
+        Files.createDirectory(directory(3).resolve("topology.json"));
+
+        assertRefused(storage, 2, "SM-RAFT-STATE-LOST");
+        assertThatThrownBy(() -> storage.node(3).prepareStart())
+                .isInstanceOfSatisfying(
+                        StartFailure.class,
+                        failure -> assertThat(failure.code()).isEqualTo("SM-DATA"));
+    }
+
+    @Test
     void anEmptiedNodeOfAnEarlierReleaseIsNoFoundingMember() throws IOException {
         ClusterStorage storage = formed(3);
         for (int node = 1; node <= 3; node++) {

@@ -152,6 +152,16 @@ class StoredPropertiesTest {
     }
 
     @Test
+    void aNestedNameThatIsNotUtf8IsShownWithAReplacementCharacter() {
+        FieldValue nested = FieldValue.of('F', new byte[] {1, (byte) 0xE9, 't', 1});
+
+        assertThat(AmqpProperties.decode(header(envelope(FieldTable.EMPTY.with("a", nested))))
+                        .orElseThrow()
+                        .headers())
+                .isEqualTo(Map.of("a", Map.of("\uFFFD", true)));
+    }
+
+    @Test
     void aHeaderThatHadNoPlainCopyIsNotTakenAsRemoved() {
         for (String text : List.of("two\nlines", " padded", "x".repeat(40_000))) {
             Envelope envelope = envelope(FieldTable.EMPTY.with("h", FieldValue.of(text)));
