@@ -2,13 +2,16 @@ package dev.stationmaster.engine.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.storage.CheckpointFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -31,17 +34,16 @@ class ClusterStorageTest {
     }
 
     @Test
-    void aDamagedTopologyIsALostDiskButAnUnreadableOneIsNot() throws IOException {
-        ClusterStorage storage = formed(3);
+    void aDamagedTopologyIsALostDiskButAnUnreadableOneIsNot() throws Exception {
+        List<NodeConfig> configs = ProtocolCluster.format(base, 3, Optional.empty(), "");
         Files.writeString(directory(2).resolve("topology.json"), "{");
-        Files.deleteIfExists(directory(3).resolve("topology.json"));
         Files.createDirectory(directory(3).resolve("topology.json"));
 
-        assertRefused(storage, 2, "SM-RAFT-STATE-LOST");
-        assertThatThrownBy(() -> storage.node(3).prepareStart())
-                .isInstanceOfSatisfying(
-                        StartFailure.class,
-                        failure -> assertThat(failure.code()).isEqualTo("SM-DATA"));
+        assertThat(List.of(2, 3))
+                .map(node -> catchThrowableOfType(
+                                StartFailure.class, new NodeDirectory(configs.get(node - 1))::prepareStart)
+                        .code())
+                .containsExactly("SM-RAFT-STATE-LOST", "SM-DATA");
     }
 
     @Test
