@@ -20,6 +20,7 @@ const JVM_OPTIONS = [
   "-Dglass.platform=Headless",
   "-Dprism.order=sw",
   "-Dtestfx.robot=glass",
+  "-Dtestfx.setup.timeout=180000",
   "-Djava.awt.headless=true",
 ];
 
