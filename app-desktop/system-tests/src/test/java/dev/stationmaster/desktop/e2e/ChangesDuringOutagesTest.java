@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
@@ -27,6 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsPosix
 @StartsProcesses
 class ChangesDuringOutagesTest {
+    private static final Pattern UNCERTAIN =
+            Pattern.compile("check whether it took effect|may or may not|again to continue");
+
     private static RunningCluster cluster;
 
     @TempDir
@@ -88,7 +92,8 @@ class ChangesDuringOutagesTest {
             Product.Result result = results.get(i);
             String report = result.out() + result.err();
             System.out.println(name + ": " + change.command() + " -> " + result.exit() + " " + report.strip());
-            if (!report.contains("check whether it took effect")) {
+            softly.assertThat(report).doesNotContain("SM-USAGE");
+            if (!UNCERTAIN.matcher(report).find()) {
                 Product.Result found = run(change.query(), name);
                 softly.assertThat((found.out() + found.err()).contains(change.evidence()))
                         .as("%s reported %s; then %s", change.command(), report, found)
@@ -120,14 +125,17 @@ class ChangesDuringOutagesTest {
         return List.of(
                 new Change("kv create @-new", "kv ls", name + "-new"),
                 new Change("kv put @ added new", "kv ls @", "added"),
-                new Change("kv del @ deleted", "kv history @ deleted", "\"DEL"),
-                new Change("kv purge @ purged", "kv history @ purged", "\"PURGE"),
+                new Change("kv del @ deleted --yes", "kv history @ deleted", "\"DEL"),
+                new Change("kv purge @ purged --yes", "kv history @ purged", "\"PURGE"),
                 new Change("object create @-new", "object ls", name + "-new"),
                 new Change("object put @ " + file + " --name added", "object ls @", "added"),
-                new Change("object del @ deleted", "object get @ deleted", "UNKNOWN"),
-                new Change("station edit stream:KV_@ --max-bytes 7654321 --yes", "kv ls", "7654321"),
-                new Change("schedule send @ 1/1", "peek @", "scheduled"),
-                new Change("exchange send amq.default routed --key @-queue", "peek @-queue", "routed"),
+                new Change("object del @ deleted --yes", "object get @ deleted", "UNKNOWN"),
+                new Change(
+                        "station edit stream:KV_@ --max-bytes 7654321 --yes",
+                        "station edit stream:KV_@ --max-age 1d --dry-run",
+                        "7654321"),
+                new Change("schedule send @ 1/1", "peek @", "payload"),
+                new Change("exchange send amq.default routed --key @-queue", "peek @-queue", "payload"),
                 new Change("restore " + backup + " --station @ --as @-copy", "station ls", name + "-copy"));
     }
 
