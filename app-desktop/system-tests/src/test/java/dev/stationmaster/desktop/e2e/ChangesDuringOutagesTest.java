@@ -125,8 +125,8 @@ class ChangesDuringOutagesTest {
         return List.of(
                 new Change("kv create @-new", "kv ls", name + "-new"),
                 new Change("kv put @ added new", "kv ls @", "added"),
-                new Change("kv del @ deleted --yes", "kv history @ deleted", "\"DEL"),
-                new Change("kv purge @ purged --yes", "kv history @ purged", "\"PURGE"),
+                new Change("kv del @ deleted --yes", "kv history @ deleted", "\"delete\""),
+                new Change("kv purge @ purged --yes", "kv history @ purged", "\"purge\""),
                 new Change("object create @-new", "object ls", name + "-new"),
                 new Change("object put @ " + file + " --name added", "object ls @", "added"),
                 new Change("object del @ deleted --yes", "object get @ deleted", "UNKNOWN"),
