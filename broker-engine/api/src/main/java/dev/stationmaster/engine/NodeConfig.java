@@ -46,7 +46,12 @@ public record NodeConfig(
     ///
     /// @param mqttAnonymous the user whose rights an MQTT client without credentials has; `""` refuses those
     /// @param mqttMaxInflight unacknowledged deliveries to a client of MQTT 3.1 or 3.1.1
-    public record Protocols(int mqtt, int amqp, int grpc, String mqttAnonymous, int mqttMaxInflight) {
+    /// @param localLogin whether programs on loopback may connect as AMQP's `guest`, or to NATS without credentials
+    public record Protocols(
+            int mqtt, int amqp, int grpc, String mqttAnonymous, int mqttMaxInflight, boolean localLogin) {
+        /// The user whose rights a local login has.
+        public static final String LOCAL_USER = "guest";
+
         public static final int MQTT_INFLIGHT_DEFAULT = 32;
         public static final int MQTT_INFLIGHT_MAX = 1024;
         public static final Protocols NONE = new Protocols(-1, -1, -1, "");
@@ -56,6 +61,10 @@ public record NodeConfig(
                 throw new IllegalArgumentException(
                         "mqttMaxInflight must be between 1 and " + MQTT_INFLIGHT_MAX + ", got " + mqttMaxInflight);
             }
+        }
+
+        public Protocols(int mqtt, int amqp, int grpc, String mqttAnonymous, int mqttMaxInflight) {
+            this(mqtt, amqp, grpc, mqttAnonymous, mqttMaxInflight, false);
         }
 
         public Protocols(int mqtt, int amqp, int grpc, String mqttAnonymous) {
@@ -77,6 +86,7 @@ public record NodeConfig(
             private int grpc;
             private String mqttAnonymous;
             private int mqttMaxInflight;
+            private boolean localLogin;
 
             private Builder(Protocols from) {
                 mqtt = from.mqtt;
@@ -84,6 +94,7 @@ public record NodeConfig(
                 grpc = from.grpc;
                 mqttAnonymous = from.mqttAnonymous;
                 mqttMaxInflight = from.mqttMaxInflight;
+                localLogin = from.localLogin;
             }
 
             public Builder mqtt(int value) {
@@ -111,8 +122,13 @@ public record NodeConfig(
                 return this;
             }
 
+            public Builder localLogin(boolean value) {
+                localLogin = value;
+                return this;
+            }
+
             public Protocols build() {
-                return new Protocols(mqtt, amqp, grpc, mqttAnonymous, mqttMaxInflight);
+                return new Protocols(mqtt, amqp, grpc, mqttAnonymous, mqttMaxInflight, localLogin);
             }
         }
     }

@@ -253,7 +253,8 @@ public final class NodeConfigFile {
             @Nullable Integer amqp,
             @Nullable Integer grpc,
             @Nullable String mqttAnonymous,
-            @Nullable Integer mqttMaxInflight) {
+            @Nullable Integer mqttMaxInflight,
+            @Nullable Boolean localLogin) {
         static @Nullable ProtocolsForm of(NodeConfig.Protocols protocols) {
             return protocols.equals(NodeConfig.Protocols.NONE)
                     ? null
@@ -264,7 +265,8 @@ public final class NodeConfigFile {
                             protocols.mqttAnonymous(),
                             protocols.mqttMaxInflight() == NodeConfig.Protocols.MQTT_INFLIGHT_DEFAULT
                                     ? null
-                                    : protocols.mqttMaxInflight());
+                                    : protocols.mqttMaxInflight(),
+                            protocols.localLogin() ? true : null);
         }
 
         NodeConfig.Protocols toProtocols() {
@@ -273,7 +275,8 @@ public final class NodeConfigFile {
                     Objects.requireNonNullElse(amqp, -1),
                     Objects.requireNonNullElse(grpc, -1),
                     Objects.requireNonNullElse(mqttAnonymous, ""),
-                    Objects.requireNonNullElse(mqttMaxInflight, NodeConfig.Protocols.MQTT_INFLIGHT_DEFAULT));
+                    Objects.requireNonNullElse(mqttMaxInflight, NodeConfig.Protocols.MQTT_INFLIGHT_DEFAULT),
+                    Boolean.TRUE.equals(localLogin));
         }
     }
 

@@ -178,8 +178,13 @@ public record SupervisorStatus(
     ///
     /// @param mqttAnonymous the user as whom MQTT clients without credentials act; `""` if they are refused
     /// @param warnings for each protocol that was asked for and is off, why
-    public record Protocols(String mqttAnonymous, List<String> warnings) {
+    /// @param localLogin whether programs on this machine may connect without credentials of their own
+    public record Protocols(String mqttAnonymous, List<String> warnings, boolean localLogin) {
         public static final Protocols NONE = new Protocols("", List.of());
+
+        public Protocols(String mqttAnonymous, List<String> warnings) {
+            this(mqttAnonymous, warnings, false);
+        }
 
         public Protocols {
             warnings = List.copyOf(warnings);

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.gateway.contract.ProtocolAddresses;
+import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,8 +13,8 @@ final class ProtocolLines {
     /// One line for each protocol that a node serves.
     ///
     /// @param labelWidth of the other lines
-    /// @param mqttAnonymous `""` for none
-    static List<String> of(List<ProtocolAddresses> nodes, String mqttAnonymous, int labelWidth) {
+    static List<String> of(List<ProtocolAddresses> nodes, SupervisorStatus.Protocols settings, int labelWidth) {
+        String mqttAnonymous = settings.mqttAnonymous();
         List<String> lines = new ArrayList<>();
         for (ClientProtocol protocol : ClientProtocol.values()) {
             List<String> addresses = ProtocolAddresses.collect(nodes, protocol);
@@ -24,6 +25,10 @@ final class ProtocolLines {
                         + String.join("  ", addresses)
                         + (isOpen ? "  (clients without credentials act as " + mqttAnonymous + ")" : ""));
             }
+        }
+        if (settings.localLogin()) {
+            lines.add(("  %-" + labelWidth + "sprograms on this machine need no login, and act as guest")
+                    .formatted("login"));
         }
         return lines;
     }

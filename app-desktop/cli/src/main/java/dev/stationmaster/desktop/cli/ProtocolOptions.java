@@ -7,6 +7,9 @@ import picocli.CommandLine.Option;
 
 /// The options of `up` and `hosts init` for MQTT, AMQP and gRPC.
 final class ProtocolOptions {
+    static final String LOCAL_LOGIN =
+            "Admit programs on this machine as the user guest: NATS clients without credentials, and AMQP's default login.";
+
     @Option(
             names = "--protocols",
             paramLabel = "LIST",

@@ -54,6 +54,9 @@ final class RunCommand implements Callable<Integer> {
             description = "Admit MQTT clients without credentials, with this user's rights.")
     private @Nullable String mqttAnonymous;
 
+    @Option(names = "--local-login", description = ProtocolOptions.LOCAL_LOGIN)
+    private boolean localLogin;
+
     @Option(
             names = "--password",
             paramLabel = "PASSWORD",
@@ -83,8 +86,9 @@ final class RunCommand implements Callable<Integer> {
         ClusterOptions options = TemporaryStart.options(
                         password,
                         new ProtocolChoice(
-                                Optional.ofNullable(protocols).map(ProtocolChoice::parse),
-                                Optional.ofNullable(mqttAnonymous)))
+                                        Optional.ofNullable(protocols).map(ProtocolChoice::parse),
+                                        Optional.ofNullable(mqttAnonymous))
+                                .withLocalLogin(Optional.of(localLogin)))
                 .nodes(Optional.ofNullable(nodes))
                 .token(Optional.ofNullable(token))
                 .build();

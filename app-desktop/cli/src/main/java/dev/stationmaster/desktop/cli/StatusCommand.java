@@ -98,7 +98,9 @@ final class StatusCommand implements Callable<Integer> {
                         .stripTrailing());
             }
             lines.addAll(ProtocolLines.of(
-                    cluster.nodes().stream().map(ClusterView.Node::protocols).toList(), "", LABEL_WIDTH));
+                    cluster.nodes().stream().map(ClusterView.Node::protocols).toList(),
+                    SupervisorStatus.Protocols.NONE,
+                    LABEL_WIDTH));
             if (!remote.json()) {
                 lines.forEach(Output.stdout()::println);
             }
@@ -211,7 +213,7 @@ final class StatusCommand implements Callable<Integer> {
                         status.nodes().stream()
                                 .map(SupervisorStatus.Node::protocols)
                                 .toList(),
-                        status.protocols().mqttAnonymous(),
+                        status.protocols(),
                         LABEL_WIDTH)
                 .forEach(out::println);
         print("gateway", status.gateway(), status.api(), out);

@@ -41,7 +41,8 @@ final class TemporaryStart {
                 .protocols(new ProtocolChoice(
                         protocols.protocols().or(() -> Optional.of(EnumSet.allOf(ClientProtocol.class))),
                         protocols.mqttAnonymous(),
-                        protocols.mqttMaxInflight()));
+                        protocols.mqttMaxInflight(),
+                        protocols.localLogin()));
     }
 
     /// Reads the definitions, so that a mistake in them starts nothing, and begins the start.

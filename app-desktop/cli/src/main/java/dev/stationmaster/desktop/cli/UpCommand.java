@@ -11,6 +11,7 @@ import dev.stationmaster.desktop.cluster.NetworkSettings;
 import dev.stationmaster.desktop.cluster.PortBases;
 import dev.stationmaster.desktop.cluster.ProcessSession;
 import dev.stationmaster.desktop.cluster.Programs;
+import dev.stationmaster.desktop.cluster.ProtocolChoice;
 import dev.stationmaster.desktop.cluster.StartedCluster;
 import dev.stationmaster.desktop.cluster.Supervisor;
 import dev.stationmaster.desktop.cluster.SupervisorLog;
@@ -94,6 +95,12 @@ final class UpCommand implements Callable<Integer> {
 
     @Mixin
     private final ProtocolOptions protocols = new ProtocolOptions();
+
+    @Option(names = "--local-login", description = ProtocolOptions.LOCAL_LOGIN + " Saved for later starts.")
+    private boolean localLogin;
+
+    @Option(names = "--no-local-login", description = "Require a login from programs on this machine again.")
+    private boolean noLocalLogin;
 
     @Option(
             names = "--password",
@@ -228,7 +235,7 @@ final class UpCommand implements Callable<Integer> {
                         + " parent process");
             }
         }
-        ClusterOptions options = withCommonSettings(TemporaryStart.options(password, protocols.choice()))
+        ClusterOptions options = withCommonSettings(TemporaryStart.options(password, protocolChoice()))
                 .token(Optional.ofNullable(token))
                 .build();
         TemporaryStart start = TemporaryStart.launch(options, definitions);
@@ -316,7 +323,7 @@ final class UpCommand implements Callable<Integer> {
                         .or(() -> firstPassword(common.data(), System.getenv())))
                 .postgresUrl(given(postgres, "STATIONMASTER_POSTGRES").map(UpCommand::withEnvironment))
                 .token(given(token, "STATIONMASTER_TOKEN"))
-                .protocols(protocols.choice())
+                .protocols(protocolChoice())
                 .build();
     }
 
@@ -395,7 +402,7 @@ final class UpCommand implements Callable<Integer> {
                             started.nodes().stream()
                                     .map(StartedCluster.Node::protocols)
                                     .toList(),
-                            started.protocols().mqttAnonymous(),
+                            started.protocols(),
                             12)
                     .forEach(out::println);
             out.println("  HTTP        " + started.rest());
@@ -412,5 +419,14 @@ final class UpCommand implements Callable<Integer> {
             out.println("  data        " + started.data());
             out.println(detach ? "To stop it, run: " + common.shellCommand(List.of("down")) : "Press Ctrl-C to stop.");
         }
+    }
+
+    private ProtocolChoice protocolChoice() {
+        if (localLogin && noLocalLogin) {
+            throw ClusterException.wrongUsage("--local-login and --no-local-login cannot be combined");
+        }
+        return protocols
+                .choice()
+                .withLocalLogin(localLogin || noLocalLogin ? Optional.of(localLogin) : Optional.empty());
     }
 }

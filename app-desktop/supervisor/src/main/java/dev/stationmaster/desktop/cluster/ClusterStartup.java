@@ -42,8 +42,10 @@ final class ClusterStartup {
                     number,
                     processControl.launch(Objects.requireNonNull(made.nodes().get(number))));
         }
-        CompletableFuture<Optional<String>> database = loop.call(
-                        () -> made.database().start(made.plan().secrets().rootPassword()))
+        CompletableFuture<Optional<String>> database = loop.call(() -> made.database()
+                        .start(
+                                made.plan().secrets().rootPassword(),
+                                made.plan().protocolSettings().localLogin()))
                 .thenCompose(started -> started)
                 .thenApply(hash -> RootPassword.storeWaiting(made.plan()).or(() -> hash))
                 .whenComplete((_, _) -> databaseStartup.end());

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.DiskReserve;
+import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
 import dev.stationmaster.metadata.MetadataConfig;
@@ -81,14 +82,14 @@ final class Database {
     /// [ClusterException].
     ///
     /// @return the hash of root's password; empty if root was just created with `rootPassword`
-    CompletableFuture<Optional<String>> start(String rootPassword) {
+    CompletableFuture<Optional<String>> start(String rootPassword, boolean needsLocalUser) {
         wanted = true;
         state = Supervised.State.STARTING;
         CompletableFuture<Optional<String>> started = new CompletableFuture<>();
         startThread = Thread.ofPlatform().name("database-start").start(() -> {
             try {
                 startServer();
-                started.complete(prepare(rootPassword));
+                started.complete(prepare(rootPassword, needsLocalUser));
             } catch (EmbeddedDatabaseException cause) {
                 started.completeExceptionally(ClusterException.failed(cause.code(), text(cause)));
             } catch (MetadataException cause) {
@@ -202,12 +203,17 @@ final class Database {
     }
 
     /// Schema and root. A start that finds both does no more than three small queries.
-    private Optional<String> prepare(String rootPassword) {
+    private Optional<String> prepare(String rootPassword, boolean needsLocalUser) {
         try (MetadataStores stores = MetadataStores.connect(connection)) {
             migrate(stores, connection);
             Optional<String> hash = stores.users().rootPasswordHash();
             if (hash.isEmpty()) {
                 stores.users().create(User.create("root", User.UserType.ROOT, PasswordHash.of(rootPassword)));
+            }
+            if (needsLocalUser
+                    && stores.users().byName(NodeConfig.Protocols.LOCAL_USER).isEmpty()) {
+                // No password matches an empty hash.
+                stores.users().create(User.create(NodeConfig.Protocols.LOCAL_USER, User.UserType.APPLICATION, ""));
             }
             return hash;
         }

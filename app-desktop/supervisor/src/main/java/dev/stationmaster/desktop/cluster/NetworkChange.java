@@ -76,7 +76,8 @@ public final class NetworkChange {
                 saved.tls().mode().isEmpty()
                         ? NetworkSettings.TLS_OFF
                         : saved.tls().mode(),
-                saved.protocols().mqttAnonymous());
+                saved.protocols().mqttAnonymous(),
+                saved.protocols().localLogin());
     }
 
     public boolean hasDefaultPassword() {
@@ -138,7 +139,8 @@ public final class NetworkChange {
         return new Saved(
                 before.network().withHost(wanted.host()).withBases(new PortBases(changed)),
                 before.protocols()
-                        .with(new ProtocolChoice(Optional.of(wanted.protocols()), Optional.of(wanted.mqttAnonymous()))),
+                        .with(new ProtocolChoice(Optional.of(wanted.protocols()), Optional.of(wanted.mqttAnonymous()))
+                                .withLocalLogin(Optional.of(wanted.localLogin()))),
                 new TlsChoice(wanted.tls(), "", "", "").over(before.tls()));
     }
 

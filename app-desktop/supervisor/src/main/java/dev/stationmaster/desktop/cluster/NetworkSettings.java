@@ -11,14 +11,25 @@ import java.util.Set;
 /// @param protocols those that are served beside NATS
 /// @param tls `off`, `on` or `mutual`
 /// @param mqttAnonymous the user of MQTT clients without credentials, `""` for none
+/// @param localLogin whether programs on this machine may connect without credentials of their own
 public record NetworkSettings(
-        String host, Map<PortKey, Integer> ports, Set<ClientProtocol> protocols, String tls, String mqttAnonymous) {
+        String host,
+        Map<PortKey, Integer> ports,
+        Set<ClientProtocol> protocols,
+        String tls,
+        String mqttAnonymous,
+        boolean localLogin) {
     public static final String ALL_ADDRESSES = "0.0.0.0";
     public static final String TLS_OFF = "off";
 
     public NetworkSettings {
         ports = Map.copyOf(ports);
         protocols = Set.copyOf(protocols);
+    }
+
+    public NetworkSettings(
+            String host, Map<PortKey, Integer> ports, Set<ClientProtocol> protocols, String tls, String mqttAnonymous) {
+        this(host, ports, protocols, tls, mqttAnonymous, false);
     }
 
     /// Whether only this machine can connect.

@@ -9,13 +9,17 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/// What `--protocols` and the `--mqtt-` options ask for. Immutable.
+/// What `--protocols`, `--local-login` and the `--mqtt-` options ask for. Immutable.
 ///
 /// @param protocols empty: the stored ones
 /// @param mqttAnonymous a user, or `""` for none; empty: the stored one
 /// @param mqttMaxInflight empty: the stored one
+/// @param localLogin empty: the stored one
 public record ProtocolChoice(
-        Optional<Set<ClientProtocol>> protocols, Optional<String> mqttAnonymous, Optional<Integer> mqttMaxInflight) {
+        Optional<Set<ClientProtocol>> protocols,
+        Optional<String> mqttAnonymous,
+        Optional<Integer> mqttMaxInflight,
+        Optional<Boolean> localLogin) {
     public static final ProtocolChoice UNSPECIFIED = new ProtocolChoice(Optional.empty(), Optional.empty());
     private static final String NONE = "none";
 
@@ -36,6 +40,17 @@ public record ProtocolChoice(
 
     public ProtocolChoice(Optional<Set<ClientProtocol>> protocols, Optional<String> mqttAnonymous) {
         this(protocols, mqttAnonymous, Optional.empty());
+    }
+
+    public ProtocolChoice(
+            Optional<Set<ClientProtocol>> protocols,
+            Optional<String> mqttAnonymous,
+            Optional<Integer> mqttMaxInflight) {
+        this(protocols, mqttAnonymous, mqttMaxInflight, Optional.empty());
+    }
+
+    public ProtocolChoice withLocalLogin(Optional<Boolean> wanted) {
+        return new ProtocolChoice(protocols, mqttAnonymous, mqttMaxInflight, wanted);
     }
 
     /// @param text such as `mqtt,amqp`, or `none`
@@ -59,6 +74,7 @@ public record ProtocolChoice(
                 some -> arguments.add("--protocols=" + (some.isEmpty() ? NONE : String.join(",", ids(some)))));
         mqttAnonymous.ifPresent(user -> arguments.addAll(List.of("--mqtt-anonymous", user)));
         mqttMaxInflight.ifPresent(count -> arguments.add("--mqtt-max-inflight=" + count));
+        localLogin.ifPresent(isOn -> arguments.add(isOn ? "--local-login" : "--no-local-login"));
         return arguments;
     }
 

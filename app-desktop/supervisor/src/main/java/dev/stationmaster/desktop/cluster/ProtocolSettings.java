@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 record ProtocolSettings(
         List<String> protocols,
         String mqttAnonymous,
-        @Nullable Integer mqttMaxInflight) {
+        @Nullable Integer mqttMaxInflight,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean localLogin) {
     static final ProtocolSettings NEW_CLUSTER =
             new ProtocolSettings(List.of(ClientProtocol.MQTT.id(), ClientProtocol.AMQP.id()), "");
     private static final ProtocolSettings EARLIER_RELEASE = new ProtocolSettings(List.of(), "");
@@ -32,7 +34,7 @@ record ProtocolSettings(
     }
 
     ProtocolSettings(List<String> protocols, String mqttAnonymous) {
-        this(protocols, mqttAnonymous, null);
+        this(protocols, mqttAnonymous, null, false);
     }
 
     /// The settings that a start with these options would use.
@@ -62,7 +64,8 @@ record ProtocolSettings(
         return new ProtocolSettings(
                 choice.protocols().map(ProtocolChoice::ids).orElse(protocols),
                 choice.mqttAnonymous().orElse(mqttAnonymous),
-                choice.mqttMaxInflight().orElse(mqttMaxInflight));
+                choice.mqttMaxInflight().orElse(mqttMaxInflight),
+                choice.localLogin().orElse(localLogin));
     }
 
     Set<ClientProtocol> wanted() {
@@ -74,7 +77,8 @@ record ProtocolSettings(
         return new SupervisorStatus.Protocols(
                 assignment.ports().protocols().contains(ClientProtocol.MQTT) ? mqttAnonymous : "",
                 Stream.concat(assignment.warnings().stream(), unusedOptions(options).stream())
-                        .toList());
+                        .toList(),
+                localLogin);
     }
 
     private List<String> unusedOptions(ClusterOptions options) {
@@ -100,6 +104,7 @@ record ProtocolSettings(
                 portOrOff.applyAsInt(ClientProtocol.AMQP),
                 portOrOff.applyAsInt(ClientProtocol.GRPC),
                 mqttAnonymous,
-                Objects.requireNonNullElse(mqttMaxInflight, NodeConfig.Protocols.MQTT_INFLIGHT_DEFAULT));
+                Objects.requireNonNullElse(mqttMaxInflight, NodeConfig.Protocols.MQTT_INFLIGHT_DEFAULT),
+                localLogin);
     }
 }

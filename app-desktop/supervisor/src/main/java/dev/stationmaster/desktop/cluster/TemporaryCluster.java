@@ -36,7 +36,8 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     public static String randomPassword() {
-        return ClusterIdentity.randomHex(12);
+        // Version 2 of the JavaScript NATS client takes leading digits of a URL's password for the port.
+        return "p" + ClusterIdentity.randomHex(12);
     }
 
     /// Begins the start, without waiting for it.

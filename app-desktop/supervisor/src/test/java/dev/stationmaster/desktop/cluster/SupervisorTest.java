@@ -545,9 +545,9 @@ class SupervisorTest {
         MetadataConfig refusing = new MetadataConfig(kept.jdbcUrl(), kept.jdbcUser(), "wrong");
         try (SupervisorLoop loop = new SupervisorLoop()) {
             CompletableFuture<?> refused =
-                    Database.external(refusing, loop, new Processes(data())).start("memphis");
+                    Database.external(refusing, loop, new Processes(data())).start("memphis", false);
             assertThat(Database.external(slow, loop, new Processes(data()))
-                            .start("memphis")
+                            .start("memphis", false)
                             .join())
                     .hasValueSatisfying(hash -> assertThat(hash).startsWith("$2a$"));
             assertThatThrownBy(refused::join).hasMessageContaining("password authentication failed");

@@ -5,6 +5,18 @@ import java.util.function.Consumer;
 
 /// Decides who may connect. Thread-safe; no call blocks.
 public interface Authenticator {
+    /// Whether programs on this machine may connect without credentials of their own.
+    enum LocalLogin {
+        ON,
+        OFF,
+        /// This kind of broker has no such setting.
+        UNSUPPORTED
+    }
+
+    default LocalLogin localLogin() {
+        return LocalLogin.UNSUPPORTED;
+    }
+
     /// Whether credentials are needed at all: what INFO says as `auth_required`.
     boolean required();
 

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// Who may connect to a node of a cluster. Clients show user and password; where a connection token is set they may
 /// show that instead, and name any user. The product's own connections always use their user and password.
 ///
-/// SDKs send `user` as `name$<account>`, account 1 being ours, and their CONNECT name as `<id>::<name>`; that second
-/// name must be a user too. Names are looked up exactly. Only users of type `root` and `application` may connect.
+/// SDKs send `user` as `name$<account>`, account 1 being ours, and their CONNECT name as `<id>::<name>`. A name that
+/// does not exist as typed is looked up in lower case. Only users of type `root` and `application` may connect.
 /// Management users connect with a [FeedTicket], for the feed only. Every refusal looks the same to the client.
 public final class ClusterAccess implements Authenticator {
     private static final String ACCOUNT = "$1";
@@ -27,6 +27,7 @@ public final class ClusterAccess implements Authenticator {
 
     private final Access access;
     private final Users users;
+    private final LocalLogin localLogin;
     private final PasswordCheck passwords;
     private final Function<UserRef, Permissions> roles;
 
@@ -34,6 +35,16 @@ public final class ClusterAccess implements Authenticator {
     private final String tokenHash;
 
     public ClusterAccess(Access access, Users users, PasswordCheck passwords, Function<UserRef, Permissions> roles) {
+        this(access, users, passwords, roles, LocalLogin.OFF);
+    }
+
+    public ClusterAccess(
+            Access access,
+            Users users,
+            PasswordCheck passwords,
+            Function<UserRef, Permissions> roles,
+            LocalLogin localLogin) {
+        this.localLogin = localLogin;
         this.roles = roles;
         this.access = access;
         this.users = users;
@@ -61,6 +72,11 @@ public final class ClusterAccess implements Authenticator {
         } else {
             byToken(shown, done);
         }
+    }
+
+    @Override
+    public LocalLogin localLogin() {
+        return localLogin;
     }
 
     @Override
@@ -105,13 +121,6 @@ public final class ClusterAccess implements Authenticator {
             done.accept(deniedUser(shown.user(), user));
             return;
         }
-        if (!isNamedUserAllowed(shown.name())) {
-            done.accept(new Verdict.Denied(
-                    "connection name '" + shown.name() + "' does not identify a user that is allowed to connect",
-                    LoginFailure.UNKNOWN_USER,
-                    ""));
-            return;
-        }
         passwords.check(
                 new PasswordCheck.Caller(shown.address(), user.name()),
                 user.passwordHash(),
@@ -129,7 +138,7 @@ public final class ClusterAccess implements Authenticator {
         String name = shown.name();
         String named;
         String token = shown.token();
-        if (name.contains(SEPARATOR)) {
+        if (name.contains(SEPARATOR) && (!token.contains(SEPARATOR) || find(nameBehindSeparator(name)) != null)) {
             named = nameBehindSeparator(name);
         } else {
             int end = token.indexOf(SEPARATOR);
@@ -163,14 +172,6 @@ public final class ClusterAccess implements Authenticator {
         return new Verdict.Granted(user, roles.apply(user));
     }
 
-    private boolean isNamedUserAllowed(String name) {
-        if (!name.contains(SEPARATOR) || name.contains("NATS CLI")) {
-            return true;
-        }
-        UserRef user = find(nameBehindSeparator(name));
-        return user != null && mayConnect(user);
-    }
-
     /// Lower-cased; `""` when there is more than one separator.
     private static String nameBehindSeparator(String name) {
         int start = name.indexOf(SEPARATOR);
@@ -179,6 +180,11 @@ public final class ClusterAccess implements Authenticator {
     }
 
     private @Nullable UserRef find(String name) {
+        UserRef exact = findAsTyped(name);
+        return exact != null ? exact : findAsTyped(name.toLowerCase(Locale.ROOT));
+    }
+
+    private @Nullable UserRef findAsTyped(String name) {
         if (name.isEmpty()) {
             return null;
         }

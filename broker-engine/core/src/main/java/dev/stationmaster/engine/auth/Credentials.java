@@ -2,6 +2,7 @@ package dev.stationmaster.engine.auth;
 
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What a client shows at connecting. Absent ones are `""`.
@@ -34,6 +35,17 @@ public record Credentials(String user, String password, String token, String nam
                 ? internet.getAddress().getHostAddress()
                 : "";
         return new Credentials(user, password, token, name, proof, host);
+    }
+
+    /// Whether the client has shown no credentials at all.
+    public boolean isEmpty() {
+        return Stream.of(user, password, token, proof.nkey(), proof.jwt()).allMatch(String::isEmpty);
+    }
+
+    public static boolean isLoopback(@Nullable SocketAddress peer) {
+        return peer instanceof InetSocketAddress internet
+                && internet.getAddress() != null
+                && internet.getAddress().isLoopbackAddress();
     }
 
     /// Never shows secrets.

@@ -39,18 +39,17 @@ class ClusterAccessTest {
         "root$1, memphis, uuid::root, root",
         "app, secret, uuid::APP, app",
         "root, wrong, '', -",
-        "Root$1, memphis, '', -",
+        "Root$1, memphis, '', root",
         "root$2, memphis, '', -",
         "nobody, memphis, '', -",
         "'', memphis, '', -",
         "boss, secret, '', -",
-        "root, memphis, uuid::boss, -",
-        "root, memphis, uuid::nobody, -",
-        "root, memphis, a::b::root, -",
+        "root, memphis, Billing::Worker, root",
+        "root, memphis, a::b::root, root",
         "root, memphis, NATS CLI Version 0.1::x, root",
         "$sm, wrong, '', -"
     })
-    void passwordsAreCheckedAndNamesLookedUpExactly(String user, String password, String name, String granted)
+    void passwordsAreCheckedWhateverTheConnectionIsCalled(String user, String password, String name, String granted)
             throws Exception {
         assertThat(login(byPassword, user, password, "", name)).isEqualTo(granted);
     }
@@ -61,6 +60,7 @@ class ClusterAccessTest {
         "tok, uuid::Root, root",
         "root::tok, plain, root",
         "root$1::tok, plain, root",
+        "root::tok, Billing::Worker, root",
         "tok, plain, -",
         "wrong, uuid::root, -",
         "root::wrong, plain, -",

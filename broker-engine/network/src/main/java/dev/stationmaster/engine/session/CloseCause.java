@@ -12,6 +12,8 @@ public enum CloseCause {
     WRONG_TOKEN("Wrong connection token"),
     INVALID_CREDENTIALS("Invalid credentials"),
     LOGIN_REJECTED("Login rejected"),
+    /// The connection stays open.
+    PUBLISH_DENIED("Publish was dropped"),
     ORIGIN_NOT_ALLOWED("Web origin is not allowed"),
     TLS_HANDSHAKE("TLS handshake failed"),
     TLS_REQUIRED("TLS is required on this port"),

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.session;
 
+import dev.stationmaster.engine.auth.Authenticator;
 import dev.stationmaster.engine.auth.Credentials;
 import dev.stationmaster.engine.auth.LoginFailure;
 import dev.stationmaster.engine.auth.SubjectSpace;
@@ -157,6 +158,12 @@ public final class ProtocolConnection implements Connection {
         return verdict.thenApplyAsync(result -> onVerdict(shown, result), executor);
     }
 
+    /// Whether the client is a program on this machine, and those are admitted. Not for a WebSocket, which may be a web
+    /// page's.
+    public boolean mayLoginLocally() {
+        return services.authenticator().localLogin() == Authenticator.LocalLogin.ON && Credentials.isLoopback(peer);
+    }
+
     /// Logs in as a user that the node's configuration names for clients without credentials.
     public Optional<ClientIdentity> loginWithoutPassword(String user) {
         return onVerdict(NO_CREDENTIALS, services.authenticator().impersonate(user));
@@ -195,6 +202,21 @@ public final class ProtocolConnection implements Connection {
         countRefusal(ProtocolMeters.Refusal.LOGIN);
         recorder.onDenied(
                 new ClosedConnections.Client(protocol, address(), "", name, protocol, version), shown, denied);
+    }
+
+    /// Counts and lists a message that the user may not publish, where the protocol cannot tell the client.
+    public void onPublishDenied(String reason) {
+        countRefusal(ProtocolMeters.Refusal.PERMISSION);
+        Verdict.Granted user = granted;
+        ClosedConnections.Client client = new ClosedConnections.Client(
+                protocol, address(), user == null ? "" : user.user(), name, protocol, version);
+        services.registry()
+                .closedConnections()
+                .addRefused(
+                        client,
+                        CloseCause.PUBLISH_DENIED,
+                        reason,
+                        services.clock().now());
     }
 
     /// Counts a published message; bytes are headers plus payload.

@@ -19,6 +19,7 @@ import dev.stationmaster.engine.subject.SubjectPattern;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
+import java.net.SocketAddress;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -457,12 +458,15 @@ public final class Session implements Connection {
                 said.token(),
                 said.name(),
                 new Proof(said.nkey(), said.jwt(), said.signature(), nonce));
-        services.authenticator().authenticate(shown.from(transport.channel().remoteAddress()), verdict -> {
+        SocketAddress peer = transport.channel().remoteAddress();
+        NatsLogin login = new NatsLogin(
+                services.authenticator(), shown.from(peer), !isWebSocket() && Credentials.isLoopback(peer));
+        login.check(verdict -> {
             if (transport.channel().eventLoop().inEventLoop()) {
-                onVerdict(said, shown, verdict);
+                onVerdict(said, login, verdict);
             } else {
                 transport.channel().eventLoop().execute(() -> {
-                    onVerdict(said, shown, verdict);
+                    onVerdict(said, login, verdict);
                     open(ReadGate.AUTH);
                 });
             }
@@ -472,7 +476,7 @@ public final class Session implements Connection {
         }
     }
 
-    private void onVerdict(ConnectOptions said, Credentials shown, Verdict verdict) {
+    private void onVerdict(ConnectOptions said, NatsLogin login, Verdict verdict) {
         if (isEnding()) {
             return;
         }
@@ -483,9 +487,9 @@ public final class Session implements Connection {
                 recorder.onDenied(
                         new ClosedConnections.Client(
                                 transport.kind(), address, "", said.name(), said.lang(), said.version()),
-                        shown,
+                        login.shown(),
                         denied);
-                close(ClosedReason.AUTHENTICATION_FAILURE, ProtocolError.AUTHORIZATION.text());
+                close(ClosedReason.AUTHENTICATION_FAILURE, login.refusal());
             }
             case Verdict.Granted(String user, Permissions rights, boolean internal, SubjectSpace seen, var _) -> {
                 stage = Stage.OPEN;
@@ -496,7 +500,7 @@ public final class Session implements Connection {
                         clientId,
                         services.node(),
                         user,
-                        said.name(),
+                        login.identityName((Verdict.Granted) verdict),
                         said.lang(),
                         said.noResponders(),
                         internal,

@@ -79,8 +79,12 @@ final class Node implements AutoCloseable {
     static Node ofCluster(NodeConfig config, Function<MetadataConfig, MetadataStores> metadata) {
         MetaDirectory directory = new MetaDirectory();
         PasswordCheck passwords = new PasswordCheck();
-        Authenticator access =
-                new ClusterAccess(config.access(), directory::user, passwords, new Access(directory)::permissions);
+        Authenticator access = new ClusterAccess(
+                config.access(),
+                directory::user,
+                passwords,
+                new Access(directory)::permissions,
+                config.protocols().localLogin() ? Authenticator.LocalLogin.ON : Authenticator.LocalLogin.OFF);
         Node node = new Node(config, directory, access, ClientTerms.of(config), Optional.empty(), metadata);
         node.started.add("password check", passwords);
         directory.onUsersChanged(node.clients::recheckUsers);

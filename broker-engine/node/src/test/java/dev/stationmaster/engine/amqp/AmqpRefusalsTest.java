@@ -420,7 +420,7 @@ class AmqpRefusalsTest {
         assertThatThrownBy(() -> Clients.factory(port(), "$internal", PASSWORD).newConnection())
                 .isInstanceOf(AuthenticationFailureException.class);
         assertThatThrownBy(() -> Clients.factory(port(), "guest", "guest").newConnection())
-                .hasMessageContaining("'stationmaster user add'");
+                .hasMessageContaining("--local-login");
         assertThat(outcomeOf(() -> connectToShop("both"))).startsWith("530 NOT_ALLOWED - access to vhost 'shop'");
 
         new ClosedGroups(cluster.config(1))

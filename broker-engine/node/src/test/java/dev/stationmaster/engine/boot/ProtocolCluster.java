@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -51,11 +52,16 @@ public final class ProtocolCluster implements AutoCloseable {
     private ProtocolCluster() {}
 
     public static ProtocolCluster startWithMqttWindow(Path base, int inflightMax) throws Exception {
+        return startWith(base, protocols -> protocols.mqttMaxInflight(inflightMax));
+    }
+
+    public static ProtocolCluster startWith(Path base, UnaryOperator<NodeConfig.Protocols.Builder> change)
+            throws Exception {
         ProtocolCluster cluster = new ProtocolCluster();
         cluster.stores.users().create(User.create(ROOT, User.UserType.ROOT, HASH));
         NodeConfig config = format(base, 1, Optional.empty(), "").getFirst();
         cluster.configs.add(config.withProtocols(
-                config.protocols().toBuilder().mqttMaxInflight(inflightMax).build()));
+                change.apply(config.protocols().toBuilder()).build()));
         cluster.startAll();
         return cluster;
     }

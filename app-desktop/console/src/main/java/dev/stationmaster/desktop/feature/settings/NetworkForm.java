@@ -39,6 +39,7 @@ final class NetworkForm {
     private final PasswordField repeated = passwordField("repeated");
     private final ComboBox<String> tls = new ComboBox<>();
     private final TextField anonymous = new TextField();
+    private final CheckBox localLogin = new CheckBox(t("network.local-login"));
     private final Map<PortKey, TextField> ports = new EnumMap<>(PortKey.class);
     private final Map<ClientProtocol, CheckBox> protocols = new EnumMap<>(ClientProtocol.class);
     private final VBox root;
@@ -56,6 +57,7 @@ final class NetworkForm {
                 Labels.text(t("network.ports"), "strong"),
                 portGrid(),
                 Labels.paragraph(t("network.ports.detail"), "key-value"),
+                localLoginRow(),
                 anonymousRow());
     }
 
@@ -80,7 +82,7 @@ final class NetworkForm {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         return new NetworkSettings(
-                host(), numbers, served, tls.getValue(), anonymous.getText().strip());
+                host(), numbers, served, tls.getValue(), anonymous.getText().strip(), localLogin.isSelected());
     }
 
     /// Returns `""` if the present password stays.
@@ -174,6 +176,12 @@ final class NetworkForm {
         grid.add(field, column + 1, ports.size() / PORT_COLUMNS);
         ports.put(key, field);
         return field;
+    }
+
+    private Node localLoginRow() {
+        localLogin.setId("network-local-login");
+        localLogin.setSelected(current.settings().localLogin());
+        return new VBox(6, localLogin, Labels.paragraph(t("network.local-login.detail"), "key-value"));
     }
 
     private Node anonymousRow() {

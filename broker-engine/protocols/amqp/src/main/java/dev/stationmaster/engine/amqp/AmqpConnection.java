@@ -81,7 +81,8 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter implements Proto
         this.registration = services.context().newConnection(socket.remoteAddress(), executor, this);
         this.in = new FrameReader(socket.alloc());
         this.out = new FrameWriter(socket, executor);
-        this.handshake = new Handshake(services.context().stations(), registration, out, topologyLoaded, executor);
+        this.handshake =
+                new Handshake(services.context().stations(), registration, out, topologyLoaded, socket, executor);
         this.watch = new ConnectionWatch(out);
     }
 

@@ -2,16 +2,20 @@ package dev.stationmaster.engine.amqp;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Method;
+import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.amqpcodec.FieldTable;
 import dev.stationmaster.engine.amqpcodec.FieldValue;
 import dev.stationmaster.engine.amqpcodec.WireFormat;
 import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.net.LoginDeadline;
 import dev.stationmaster.engine.session.ProtocolConnection;
 import dev.stationmaster.engine.stationclient.StationServices;
+import io.netty.channel.Channel;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -44,10 +48,14 @@ final class Handshake {
             "per_consumer_qos",
             "direct_reply_to");
 
+    /// The default login of AMQP clients.
+    private static final Login GUEST = new Login("guest", "guest");
+
     private final StationServices stations;
     private final ProtocolConnection connection;
     private final FrameWriter out;
     private final CompletableFuture<Void> topologyLoaded;
+    private final Channel socket;
     private final Executor executor;
     private FieldTable clientProperties = FieldTable.EMPTY;
     private @Nullable ClientIdentity identity;
@@ -73,11 +81,13 @@ final class Handshake {
             ProtocolConnection connection,
             FrameWriter out,
             CompletableFuture<Void> topologyLoaded,
+            Channel socket,
             Executor executor) {
         this.stations = stations;
         this.connection = connection;
         this.out = out;
         this.topologyLoaded = topologyLoaded;
+        this.socket = socket;
         this.executor = executor;
     }
 
@@ -187,7 +197,10 @@ final class Handshake {
             throw new AmqpException(ReplyCode.CONNECTION_FORCED, unavailable);
         }
         connection.describe(clientName(), "0-9-1");
-        return connection.login(login.user(), login.password()).thenAccept(granted -> {
+        CompletableFuture<Optional<ClientIdentity>> check = login.equals(GUEST) && connection.mayLoginLocally()
+                ? CompletableFuture.completedFuture(connection.loginWithoutPassword(NodeConfig.Protocols.LOCAL_USER))
+                : connection.login(login.user(), login.password());
+        return LoginDeadline.extendFor(socket, check).thenAccept(granted -> {
             identity = granted.orElseThrow(() -> loginRefusal(login.user()));
             out.method(
                     0,
@@ -202,7 +215,7 @@ final class Handshake {
     /// Does not reveal whether the user exists.
     private static AmqpException loginRefusal(String user) {
         String advice = user.equals("guest")
-                ? "; 'guest' is not built in: put your own user into the URL, or create one with 'stationmaster user add'"
+                ? "; put your own user into the URL, or admit 'guest' on the broker's machine with 'stationmaster up --local-login'"
                 : "";
         return new AmqpException(ReplyCode.ACCESS_REFUSED, "the user name or password is wrong" + advice);
     }

@@ -213,7 +213,7 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
             return;
         }
         int keepAliveSeconds = header.keepAliveTimeSeconds();
-        pauseUntil(MqttLogin.check(services, counters, packet.payload())
+        pauseUntil(LoginDeadline.extendFor(channel, MqttLogin.check(services, counters, packet.payload()))
                 .thenCombineAsync(services.stations().queuesKnown(), (identity, _) -> identity, channel.eventLoop())
                 .thenCompose(identity -> openSession(identity, request, keepAliveSeconds)));
     }
