@@ -31,6 +31,7 @@ public final class AttentionList {
             AttentionView.REMOVED_UNREAD,
             AttentionView.SCHEMA_REJECTIONS,
             AttentionView.DROPPED_MESSAGES,
+            AttentionView.DENIED_PUBLISHES,
             AttentionView.STUCK_GROUP,
             AttentionView.REFUSED_CLIENTS,
             AttentionView.DEAD_LETTERS,

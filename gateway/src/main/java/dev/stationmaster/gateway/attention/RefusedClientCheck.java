@@ -7,12 +7,17 @@ import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.watch.Picture;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
-/// Sums up the recently refused connections in one item, for the users who may list connections.
+/// Sums up the recently refused connections and publishes, for the users who may list connections.
 public final class RefusedClientCheck implements AttentionCheck {
     private static final Duration RECENT = Duration.ofMinutes(5);
+
+    private static final String PUBLISH_DENIED = "publish-denied";
 
     private final Cached<ClosedConnectionsView> refused;
     private final Clock clock;
@@ -30,7 +35,7 @@ public final class RefusedClientCheck implements AttentionCheck {
 
     @Override
     public List<String> kinds() {
-        return List.of(AttentionView.REFUSED_CLIENTS);
+        return List.of(AttentionView.REFUSED_CLIENTS, AttentionView.DENIED_PUBLISHES);
     }
 
     @Override
@@ -40,12 +45,32 @@ public final class RefusedClientCheck implements AttentionCheck {
         }
         ClosedConnectionsView view = refused.get();
         long sinceMillis = clock.millis() - RECENT.toMillis();
-        List<ClosedConnectionsView.Row> recent = view.connections().stream()
+        Map<Boolean, List<ClosedConnectionsView.Row>> recent = view.connections().stream()
                 .filter(row -> row.lastMillis() > sinceMillis)
-                .toList();
-        return new Result(
-                recent.isEmpty() ? List.of() : List.of(item(recent)),
-                view.silentNodes().isEmpty());
+                .collect(Collectors.groupingBy(row -> row.reason().equals(PUBLISH_DENIED)));
+        List<Item> items = new ArrayList<>();
+        recent.forEach((isPublish, rows) -> items.add(isPublish ? publishes(rows) : item(rows)));
+        return new Result(items, view.silentNodes().isEmpty());
+    }
+
+    private static Item publishes(List<ClosedConnectionsView.Row> rows) {
+        long count = rows.stream().mapToLong(ClosedConnectionsView.Row::count).sum();
+        ClosedConnectionsView.Row latest = rows.getFirst();
+        String text = "The nodes dropped " + ItemText.count(count, "forbidden MQTT message") + ".";
+        return Item.builder(AttentionView.DENIED_PUBLISHES, AttentionView.WARNING, text)
+                .subject("mqtt")
+                .count(count)
+                .latestMillis(latest.lastMillis())
+                .client(latest.host())
+                .user(latest.user())
+                .reason(ItemText.shorten(latest.message()))
+                .remedy(
+                        "Correct the topic, or the role of user " + latest.user() + ".",
+                        "connection",
+                        "ls",
+                        "--refused")
+                .dismissible(true)
+                .build();
     }
 
     private static Item item(List<ClosedConnectionsView.Row> rows) {

@@ -54,6 +54,9 @@ public record AttentionView(
     /// The nodes refused `count` connections, the latest within the last minutes.
     public static final String REFUSED_CLIENTS = "refused-clients";
 
+    /// The nodes dropped `count` MQTT publishes that their users may not send, the latest within the last minutes.
+    public static final String DENIED_PUBLISHES = "denied-publishes";
+
     /// A station has `count` dead letters, and the latest is new.
     public static final String DEAD_LETTERS = "dead-letters";
 

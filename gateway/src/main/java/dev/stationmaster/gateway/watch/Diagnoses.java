@@ -102,10 +102,11 @@ final class Diagnoses {
     /// A limit of 1 is strict order, where reaching it is normal.
     private boolean isAtAckLimit() {
         long limit = group.maxAckPending();
-        return limit > 1
-                && group.partitions().stream()
-                        .map(GroupFigures.OnPartition::consumer)
-                        .anyMatch(consumer -> consumer.ackPending() >= limit && consumer.undelivered() > 0);
+        return group.partitions().stream()
+                .map(GroupFigures.OnPartition::consumer)
+                .filter(consumer -> consumer.undelivered() > 0)
+                .anyMatch(consumer -> (limit > 1 && consumer.ackPending() >= limit)
+                        || (consumer.delivery() != null && consumer.delivery().atRetryLimit()));
     }
 
     private Diagnosis cause() {

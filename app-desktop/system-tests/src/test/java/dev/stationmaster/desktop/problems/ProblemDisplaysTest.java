@@ -88,6 +88,23 @@ class ProblemDisplaysTest {
                     c -> c.refused.add(new ClosedConnectionsView.Row(
                             1, true, "", "Wrong password", "nats", "shop", "", "", "10.0.0.5", 7, NOW, NOW))),
             new Row(
+                    "denied-publishes",
+                    "dropped 7 forbidden MQTT messages",
+                    Exemption.NONE,
+                    c -> c.refused.add(new ClosedConnectionsView.Row(
+                            1,
+                            true,
+                            "publish-denied",
+                            "Publish was dropped",
+                            "mqtt",
+                            "lamp",
+                            "",
+                            "",
+                            "10.0.0.5",
+                            7,
+                            NOW,
+                            NOW))),
+            new Row(
                     "expiring-backlog",
                     "billing on orders is about to lose",
                     Exemption.OWN_WEBHOOK_NOTICES,

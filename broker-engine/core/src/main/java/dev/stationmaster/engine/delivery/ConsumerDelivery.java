@@ -5,6 +5,7 @@ import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
 import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Exhausted;
 import dev.stationmaster.engine.contract.DeliveryEvents.Kind;
+import dev.stationmaster.engine.contract.DeliveryStats;
 import dev.stationmaster.engine.contract.KeyOrderStatus;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.GroupScope;
@@ -57,6 +58,9 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     /// Without a reason the message would stay in a stream that lets go of what is settled.
     private static final String NO_REASON = "terminated by the client without a reason";
 
+    /// A node leads its groups before it accepts clients, and these wait a few seconds between attempts.
+    private static final long RECONNECT_NANOS = 15_000_000_000L;
+
     final StreamDelivery stream;
     final PartitionView partition;
     public final GroupScope context;
@@ -84,6 +88,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     private GroupScope.@Nullable Timer timer;
     private long timerTicks = Long.MAX_VALUE;
     private long lastActiveTicks;
+    private long keptUntilTicks = Long.MIN_VALUE;
     private boolean closed;
     private boolean retired;
     private boolean restarting;
@@ -347,9 +352,17 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     }
 
     private boolean isFull() {
-        return config.ackPolicy() != AckPolicy.NONE
-                && config.maxAckPending() > 0
-                && state.ackPending() >= config.maxAckPending();
+        return isAtRetryLimit()
+                || (config.ackPolicy() != AckPolicy.NONE
+                        && config.maxAckPending() > 0
+                        && state.ackPending() >= config.maxAckPending());
+    }
+
+    /// Whether first deliveries are paused, because so many messages are being retried that their state would use up
+    /// the node's heap. Order by key has a limit of its own, the look-ahead.
+    public final boolean isAtRetryLimit() {
+        return state.retrying() >= DeliveryStats.RETRYING_MAX
+                && policy().orderBy().isEmpty();
     }
 
     /// Forgets what is pending and was removed between others that stay, by a limit of its subject or a roll-up:
@@ -469,7 +482,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         }
         AckReply reply = order.onReply(subject, sent);
         lastActiveTicks = context.ticker();
-        boolean mayFreeDelivery = config.maxAckPending() > 0;
+        boolean mayFreeDelivery = config.maxAckPending() > 0 || isAtRetryLimit();
         boolean known = isKnown(sequence);
         DeliveryState.Entry entry = state.entry(sequence);
         Reader reader = readers.of(from);
@@ -722,7 +735,14 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
 
     private long inactiveAt() {
         long threshold = config.inactiveThresholdNanos();
-        return threshold == 0 ? Long.MAX_VALUE : lastActiveTicks + Math.min(threshold, Long.MAX_VALUE / 2);
+        return threshold == 0
+                ? Long.MAX_VALUE
+                : Math.max(keptUntilTicks, lastActiveTicks + Math.min(threshold, Long.MAX_VALUE / 2));
+    }
+
+    /// This leader has taken it over, so it is not inactive until its client has had time to return.
+    final void awaitReconnect() {
+        keptUntilTicks = context.ticker() + RECONNECT_NANOS;
     }
 
     final void touch() {

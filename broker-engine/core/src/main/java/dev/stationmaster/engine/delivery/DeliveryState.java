@@ -58,6 +58,9 @@ public final class DeliveryState {
         /// Whether it is unknown if its first delivery took place.
         boolean isPresumed;
 
+        /// Whether it was ever delayed or redelivered, for which every replica keeps state.
+        boolean isRetrying;
+
         Entry(long consumerSequence, int deliveries) {
             this.consumerSequence = consumerSequence;
             this.deliveries = deliveries;
@@ -83,6 +86,7 @@ public final class DeliveryState {
     private long deliveredStream;
     private long deliveredConsumer;
     private int redeliveredCount;
+    private int retryingCount;
     private MaxDeliveries onMaxDeliveries = (sequence, deliveries) -> {};
 
     private Observer[] observers = {};
@@ -150,6 +154,9 @@ public final class DeliveryState {
                 }
                 long due = item.dueGroupTimeNanos();
                 entry.delayedUntil = due;
+                if (due > 0 || entry.deliveries > 1) {
+                    markRetrying(entry);
+                }
                 setDue(
                         sequence,
                         entry,
@@ -430,6 +437,7 @@ public final class DeliveryState {
             entry = new Entry(deliveredConsumer, 1);
             pending.put(sequence, entry);
         } else {
+            markRetrying(entry);
             FailedDelivery before = failed(entry, outcome(entry));
             if (before != null) {
                 trails.add(sequence, before);
@@ -587,6 +595,7 @@ public final class DeliveryState {
         removeAgain(sequence);
         entry.naked = false;
         entry.delayedUntil = dueGroupTimeNanos;
+        markRetrying(entry);
         notifyReleased(sequence);
         setDue(sequence, entry, dueTicks);
         draft.delayed(sequence, entry.deliveries, dueGroupTimeNanos);
@@ -707,7 +716,18 @@ public final class DeliveryState {
         draft.exhausted(sequence, entry.deliveries, reason);
     }
 
+    private void markRetrying(Entry entry) {
+        retryingCount += entry.isRetrying ? 0 : 1;
+        entry.isRetrying = true;
+    }
+
+    /// The pending messages that were delayed or redelivered.
+    int retrying() {
+        return retryingCount;
+    }
+
     private void forget(long sequence, Entry entry) {
+        retryingCount -= entry.isRetrying ? 1 : 0;
         removeAgain(sequence);
         notifyReleased(sequence);
         if (entry.deliveries > 1) {

@@ -99,6 +99,9 @@ final class QueueContents implements WaitingMessages {
             if (!isDirect) {
                 admitBeforeDelivery();
                 trim();
+                if (isSortingBacklog()) {
+                    return null;
+                }
             }
             long sequence = isDirect ? arrivals.next() : backlog.head();
             if (sequence == 0 || (isOverLimit() && turnLeft <= 0)) {
@@ -166,6 +169,11 @@ final class QueueContents implements WaitingMessages {
                 throw pending;
             }
         }
+    }
+
+    /// Whether the most urgent message may be among those of an earlier leader that are not admitted yet.
+    boolean isSortingBacklog() {
+        return policy.hasPriorities() && arrivals.next() != 0 && arrivals.next() <= inheritedThrough;
     }
 
     private void admitAll() {

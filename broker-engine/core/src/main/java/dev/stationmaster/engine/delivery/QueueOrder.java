@@ -24,7 +24,7 @@ final class QueueOrder implements DeliveryOrder {
 
     @Override
     public boolean isSearching() {
-        return contents.isReadingArrivals();
+        return contents.isReadingArrivals() || contents.isSortingBacklog();
     }
 
     private boolean isBlocked() {

@@ -56,7 +56,7 @@ public final class StreamDelivery {
             takeoverEndTicks = context().ticker() + DeliveryFence.TAKEOVER_NANOS;
         }
         for (ConsumerView view : partition.consumers()) {
-            openReplicated(view);
+            openReplicated(view).awaitReconnect();
         }
     }
 

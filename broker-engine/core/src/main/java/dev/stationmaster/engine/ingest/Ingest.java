@@ -13,6 +13,7 @@ import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.PartitionNames;
 import dev.stationmaster.engine.meta.StationRef;
 import dev.stationmaster.engine.meta.StreamRef;
+import dev.stationmaster.engine.partition.ReserveAdmission;
 import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.OutcomeHandler;
@@ -21,6 +22,7 @@ import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.router.StreamSink;
 import dev.stationmaster.engine.stream.HeaderRules;
 import dev.stationmaster.engine.stream.StreamFeatures;
+import dev.stationmaster.engine.stream.StreamState;
 import dev.stationmaster.engine.time.Ticker;
 import java.util.List;
 import java.util.Locale;
@@ -108,6 +110,13 @@ public final class Ingest implements StreamSink {
         }
         List<Header> said = HeaderRules.said(message.headers());
         JetStreamError problem = problem(subject, message, said);
+        // A station also takes what another protocol has stored, such as a resent dead letter.
+        if (problem == null
+                && stream.station().isEmpty()
+                && message.headers().length > StreamState.NATS_HEADER_BYTES_MAX) {
+            problem = JetStreamErrors.HEADER_SIZE_EXCEEDS_MAXIMUM_ALLOWED_OF_64K.about(
+                    "got " + message.headers().length + " bytes");
+        }
         if (problem == null) {
             problem = schemas.problem(stream, message, from);
             if (problem != null) {
@@ -141,9 +150,12 @@ public final class Ingest implements StreamSink {
     /// Stores a message of a client inside this node, and reports the outcome once, on any thread. The caller has
     /// validated its schema, and its headers except for a station's TTL and schedule.
     public void append(StreamRef stream, Message message, ClientIdentity from, OutcomeHandler handler) {
-        JetStreamError problem = groups.hasRoom(stream.group())
-                ? groups.tryRefuseForMemory(stream.group())
-                : JetStreamErrors.INSUFFICIENT_RESOURCES;
+        JetStreamError problem = null;
+        if (!groups.isUnconstrained() && !ReserveAdmission.admits(message.subject(), message.headers())) {
+            problem = groups.hasRoom(stream.group())
+                    ? groups.tryRefuseForMemory(stream.group())
+                    : JetStreamErrors.INSUFFICIENT_RESOURCES;
+        }
         HeaderRules rules = stream.station().isEmpty() ? HeaderRules.PLAIN : HeaderRules.STATION;
         Message stored = message;
         if (problem == null

@@ -166,8 +166,8 @@ public final class ApiFront implements Router.ApiHandler {
             case STREAM_CREATE -> names.create(subject, request, from);
             case STREAM_UPDATE -> names.update(subject, request, from);
             case STREAM_DELETE -> names.delete(subject, request, from);
-            case STREAM_NAMES -> names.names(request, stream -> access.mayRead(from, stream.name()));
-            case STREAM_LIST -> gathers.list(request, stream -> access.mayRead(from, stream.name()));
+            case STREAM_NAMES -> names.names(request, stream -> isListed(stream, from));
+            case STREAM_LIST -> gathers.list(request, stream -> isListed(stream, from));
             case STREAM_RESTORE -> {
                 quota.checkCount();
                 restores.start(subject, request, from);
@@ -207,6 +207,11 @@ public final class ApiFront implements Router.ApiHandler {
         }
     }
 
+    /// A test suite's clean-up deletes every stream that is listed.
+    private boolean isListed(StreamRef stream, ClientIdentity from) {
+        return (from.internal() || !StreamRules.isInternal(stream.name())) && access.mayRead(from, stream.name());
+    }
+
     /// Waits while the cluster elects: SDKs ask this when they connect, and give up at an error.
     private void info(ApiSubject subject, Message request, long sinceTicks) {
         if (!clustered.getAsBoolean() || groups.leader(GroupId.META) != 0) {
@@ -225,6 +230,11 @@ public final class ApiFront implements Router.ApiHandler {
     }
 
     private void toLeader(ApiSubject subject, Message request, ClientIdentity from) {
+        boolean removesMessages =
+                subject.call() == ApiSubject.Call.STREAM_PURGE || subject.call() == ApiSubject.Call.STREAM_MSG_DELETE;
+        if (removesMessages && !from.internal() && StreamRules.isInternal(subject.stream())) {
+            StreamRules.refuseReserved(subject.stream());
+        }
         // A request that deletes data names its stream exactly: `ORDERS` must not reach a partition of station
         // `orders`.
         StreamRef stream = switch (subject.call()) {

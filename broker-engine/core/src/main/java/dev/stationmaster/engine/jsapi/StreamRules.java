@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.jsapi;
 
+import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.stream.StreamConfig;
@@ -31,12 +32,17 @@ final class StreamRules {
         }
     }
 
+    /// Whether it holds the state of MQTT or AMQP. Clients can read such a stream by its name, and nothing else.
+    static boolean isInternal(String name) {
+        return name.startsWith(StationsReply.INTERNAL_STREAM);
+    }
+
     static boolean isReserved(String name) {
         int dollar = name.lastIndexOf('$');
         boolean partition = dollar > 0
                 && dollar < name.length() - 1
                 && name.substring(dollar + 1).chars().allMatch(c -> c >= '0' && c <= '9');
-        return partition || name.startsWith("$memphis");
+        return partition || name.startsWith("$memphis") || isInternal(name);
     }
 
     static void check(StreamConfig config) {

@@ -177,13 +177,9 @@ final class ConsumerCalls {
                 draft.maxAckPending == 0 ? Math.min(most, ConsumerDraft.MAX_ACK_PENDING) : draft.maxAckPending;
     }
 
-    /// In memory or of one replica, not durable, on a limits stream: no command, no retention depends on it. A
-    /// copier's always does: it reads and settles nothing.
+    /// An ordered consumer or a watcher, whose client creates it again, or a copier, which reads and settles nothing.
     private static boolean livesOnLeader(ConsumerDraft draft, StreamConfig stream) {
-        return draft.direct
-                || (!draft.durable
-                        && stream.retention() == Retention.LIMITS
-                        && (draft.memoryStorage || draft.replicas <= 1));
+        return draft.direct || (!draft.durable && stream.retention() == Retention.LIMITS && draft.memoryStorage);
     }
 
     /// A copier of a work queue takes out what it has copied: it is told so by an ack policy that it did not ask for.

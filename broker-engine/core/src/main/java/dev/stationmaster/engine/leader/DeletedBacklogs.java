@@ -3,6 +3,7 @@ package dev.stationmaster.engine.leader;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.partition.Effect.BacklogDeleted;
+import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.metadata.AuditEntry;
 import dev.stationmaster.metadata.UnreadReports;
 import java.time.Instant;
@@ -45,7 +46,10 @@ public final class DeletedBacklogs implements Consumer<BacklogDeleted>, AutoClos
     @Override
     public synchronized void accept(BacklogDeleted backlog) {
         String stream = backlog.partition().config().name();
-        if (stream.startsWith(StationsReply.INTERNAL_STREAM)) {
+        // A temporary consumer keeps no message from its stream's limits.
+        boolean isTemporary =
+                !backlog.consumer().durable() && backlog.partition().config().retention() == Retention.LIMITS;
+        if (isTemporary || stream.startsWith(StationsReply.INTERNAL_STREAM)) {
             return;
         }
         if (gathered.isEmpty()) {

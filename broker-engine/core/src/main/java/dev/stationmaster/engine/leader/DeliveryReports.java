@@ -33,11 +33,15 @@ final class DeliveryReports {
                         .filter(QueuePolicy::hasPriorities)
                         .isPresent();
         boolean keepsDeadLetters = consumer.partition().config().keepsDeadLetters();
-        if (passesOver || keepsDeadLetters || !policy.equals(DeliveryPolicy.NONE)) {
+        if (passesOver || keepsDeadLetters || consumer.isAtRetryLimit() || !policy.equals(DeliveryPolicy.NONE)) {
             figures.set(
                     "delivery",
-                    JSON.valueToTree(
-                            new DeliveryStats(policy.toMetadata(), consumer.keyOrder(), passesOver, keepsDeadLetters)));
+                    JSON.valueToTree(new DeliveryStats(
+                            policy.toMetadata(),
+                            consumer.keyOrder(),
+                            passesOver,
+                            keepsDeadLetters,
+                            consumer.isAtRetryLimit())));
         }
     }
 

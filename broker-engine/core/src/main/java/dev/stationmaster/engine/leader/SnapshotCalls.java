@@ -70,11 +70,7 @@ final class SnapshotCalls {
                 deliverSubject,
                 chunk,
                 natsFormat ? NATS_FLOW_TIMEOUT : BACKUP_FLOW_TIMEOUT,
-                natsFormat
-                        ? ArchiveWriter.nats(state)
-                        : ArchiveWriter.stationmaster(
-                                stream.partition(),
-                                body.flag("no_consumers") ? List.of() : NamedConsumers.images(stream)),
+                natsFormat ? ArchiveWriter.nats(state) : ArchiveWriter.stationmaster(stream.partition()),
                 !body.flag("no_consumers"),
                 () -> {
                     underWay.remove(name + "." + id);

@@ -11,6 +11,7 @@ import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.BeginImport;
+import dev.stationmaster.engine.stream.StreamState;
 import dev.stationmaster.engine.time.TimeCorrection;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -135,6 +136,11 @@ public final class DataMachine implements GroupMachine, Partitions {
     }
 
     @Override
+    public boolean mayUseReserve(ByteBuffer command) {
+        return ReserveAdmission.admits(CommandCodec.read(command, ByteBuffer.allocate(0)));
+    }
+
+    @Override
     public long heapBytes() {
         return memory.heapBytes();
     }
@@ -146,6 +152,7 @@ public final class DataMachine implements GroupMachine, Partitions {
             streams.startLedgers();
         }
         streams.setRecordsDispositions(featureLevel >= Disposition.FEATURE_LEVEL);
+        streams.allowLargeHeaders(featureLevel >= StreamState.LARGE_HEADERS_LEVEL);
     }
 
     @Override

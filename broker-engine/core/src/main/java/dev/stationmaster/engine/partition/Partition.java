@@ -481,6 +481,10 @@ public final class Partition implements PartitionView {
         return consumers;
     }
 
+    void allowLargeHeaders(boolean allows) {
+        stream.allowLargeHeaders(allows);
+    }
+
     StreamLedgers ledgers() {
         return ledgers;
     }

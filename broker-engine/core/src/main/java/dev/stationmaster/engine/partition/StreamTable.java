@@ -44,6 +44,7 @@ final class StreamTable {
     /// Whether the current entry shows the feature level of dispositions. It must not outlast that entry, because no
     /// checkpoint has it.
     private boolean recordsDispositions;
+    private boolean allowsLargeHeaders;
 
     /// Streams in the checkpoint that is being written.
     private List<Imaged> imaged = List.of();
@@ -95,6 +96,7 @@ final class StreamTable {
         compactor.add(partition);
         HostedStream stream = new HostedStream(partition, directory, effects, () -> entryIndex);
         streams.put(partition.streamId(), stream);
+        partition.allowLargeHeaders(allowsLargeHeaders);
         return stream;
     }
 
@@ -128,6 +130,13 @@ final class StreamTable {
 
     void setEntryTime(long groupTimeNanos) {
         entryTimeNanos = groupTimeNanos;
+    }
+
+    void allowLargeHeaders(boolean allows) {
+        if (allows != allowsLargeHeaders) {
+            allowsLargeHeaders = allows;
+            streams.values().forEach(stream -> stream.partition().allowLargeHeaders(allows));
+        }
     }
 
     void setRecordsDispositions(boolean records) {

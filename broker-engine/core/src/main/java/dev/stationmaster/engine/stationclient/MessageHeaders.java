@@ -5,6 +5,7 @@ import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.TopicKeys;
+import dev.stationmaster.engine.stream.StreamState;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.Optional;
 /// The headers in which a [Publication] is stored.
 public final class MessageHeaders {
     /// The limit for all headers of a message as they are stored.
-    public static final int BYTES_MAX = 64 * 1024;
+    public static final int BYTES_MAX = StreamState.HEADER_BYTES_MAX;
 
     /// Holds the topic in a queue's copy of a message. AMQP consumers get it as the routing key.
     public static final String COPIED_TOPIC = "mqtt-topic";

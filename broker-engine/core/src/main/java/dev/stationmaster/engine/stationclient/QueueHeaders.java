@@ -3,6 +3,7 @@ package dev.stationmaster.engine.stationclient;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.QueuePolicy;
+import dev.stationmaster.engine.partition.ReserveAdmission;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 public record QueueHeaders(int priority, long ttlMillis, boolean isRejectable, Origin origin) {
     public static final QueueHeaders NONE = new QueueHeaders(0, -1, false, Origin.PUBLISHED);
 
-    private static final String ORIGIN_HEADER = "sm-origin";
+    private static final String ORIGIN_HEADER = ReserveAdmission.ORIGIN_HEADER;
 
     /// How the message came to the queue. Stored by name.
     public enum Origin {

@@ -12,6 +12,7 @@ import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.message.TopicKeys;
 import dev.stationmaster.engine.meta.StreamRef;
+import dev.stationmaster.engine.partition.ReserveAdmission;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
@@ -85,7 +86,7 @@ public final class RecordTable {
         this.services = services;
         this.backend = backend;
         this.streamName = StationsReply.INTERNAL_STREAM + name;
-        this.prefix = "$SM.RECORDS." + name;
+        this.prefix = ReserveAdmission.RECORD_SUBJECTS + name;
     }
 
     /// Whether anything was ever written, as far as this node knows.

@@ -66,7 +66,11 @@ public final class StationServices implements AutoCloseable {
     public StationServices(StationBackend backend) {
         this.backend = backend;
         this.reader = new StreamReader(backend);
-        this.liveness = new NodeLiveness(backend.router(), LOST_NODE_GRACE);
+        this.liveness = new NodeLiveness(
+                backend.router(),
+                LOST_NODE_GRACE,
+                backend.node(),
+                () -> backend.groups().nodes().size() == 1);
         this.inboxPrefix =
                 "_SM.MEMBER." + Long.toString(ThreadLocalRandom.current().nextLong(Long.MAX_VALUE), 36) + ".";
     }

@@ -113,8 +113,7 @@ class AmqpBadInputTest {
                         "expected a content body",
                         concat(publish, header(1, 9, NO_PROPERTIES), frame(3, 1, new byte[2]), publish)),
                 arguments("530", "limit of 2047", method(2048, new AMQP.Channel.Open.Builder().build())),
-                arguments("406", "18446744073709551615 bytes", concat(publish, header(1, -1, NO_PROPERTIES))),
-                arguments("406", "content header of 70000 bytes", concat(publish, header(1, 0, new byte[70_000]))));
+                arguments("406", "18446744073709551615 bytes", concat(publish, header(1, -1, NO_PROPERTIES))));
     }
 
     @ParameterizedTest(name = "{0} {1}")

@@ -10,6 +10,7 @@ import dev.stationmaster.engine.amqpcodec.FieldTable;
 import dev.stationmaster.engine.amqpcodec.FieldValue;
 import dev.stationmaster.engine.amqpcodec.MessageProperties.Property;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,16 @@ class AmqpStoredFormatsTest {
         assertThat(TopologyFormat.decodeBinding(withUnknownField(BINDING))).isEqualTo(binding);
         assertThat(TopologyFormat.keyOf(binding))
                 .isEqualTo("binding/d352dd78cf25972e18f084a5bf2616dddc9b6a08da47716b1c99fd842b69e875");
+    }
+
+    @Test
+    void aBindingWithSeveralUsersHasVersion3() {
+        String stored = BINDING.replace("\"version\":1", "\"version\":3").replace("}", ",\"later_users\":[\"bea\"]}");
+
+        Binding binding = TopologyFormat.decodeBinding(Clients.bytes(stored));
+
+        assertThat(binding.users()).isEqualTo(new RouteUsers("ada", List.of("bea")));
+        assertThat(text(TopologyFormat.encode(binding))).isEqualTo(stored);
     }
 
     @Test
@@ -89,8 +100,8 @@ class AmqpStoredFormatsTest {
 
     @Test
     void aLaterVersionIsNotMisread() {
-        assertThatThrownBy(() -> TopologyFormat.decodeExchange(bytes(EXCHANGE.replace(":1,", ":3,"))))
-                .hasMessage("The record has version 3, but this build reads up to version 2");
+        assertThatThrownBy(() -> TopologyFormat.decodeExchange(bytes(EXCHANGE.replace(":1,", ":4,"))))
+                .hasMessage("The record has version 4, but this build reads up to version 3");
     }
 
     @Test

@@ -16,6 +16,9 @@ final class DiskSpace {
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long AMPLE_BYTES = 1L << 30;
 
+    /// A message that moves frees its space only with its whole segment.
+    private static final long LIMIT_RESERVE_BYTES = 256L << 20;
+
     private final Path directory;
     private final DiskUsage usage;
     private long lookedTicks;
@@ -25,6 +28,7 @@ final class DiskSpace {
     private volatile boolean full;
     private volatile boolean atLimit;
     private volatile long spareBytes;
+    private volatile boolean hasReserve;
 
     DiskSpace(Path directory) {
         this.directory = directory;
@@ -56,6 +60,11 @@ final class DiskSpace {
         return isFull() || spareBytes < AMPLE_BYTES;
     }
 
+    /// Whether less than a quarter of the volume's reserve is used, and the [DiskLimit] is not exceeded by much.
+    boolean hasReserve() {
+        return hasReserve;
+    }
+
     boolean isVolumeFull() {
         return full;
     }
@@ -81,6 +90,7 @@ final class DiskSpace {
                     keptBytes);
         }
         full = now;
+        hasReserve = free >= keptBytes - keptBytes / 4 && !usage.exceedsLimitBy(LIMIT_RESERVE_BYTES);
         spareBytes = keptBytes == 0 ? Long.MAX_VALUE : free - keptBytes / 2;
         if (keptBytes == 0 && !silent) {
             LOG.warn(

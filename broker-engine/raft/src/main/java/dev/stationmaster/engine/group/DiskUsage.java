@@ -19,6 +19,7 @@ final class DiskUsage {
     private final Executor executor;
     private volatile boolean measuring;
     private volatile boolean atLimit;
+    private volatile long measuredBytes;
     private volatile long nextTicks = System.nanoTime();
 
     /// @param limitBytes 0 for no limit
@@ -37,6 +38,11 @@ final class DiskUsage {
         return atLimit;
     }
 
+    /// By the last measurement.
+    boolean exceedsLimitBy(long bytes) {
+        return limitBytes > 0 && measuredBytes - limitBytes >= bytes;
+    }
+
     private void measure() {
         long start = System.nanoTime();
         long bytes = size(directory.toFile());
@@ -49,6 +55,7 @@ final class DiskUsage {
                     limitBytes,
                     now ? "this node rejects new messages" : "this node is below the limit again");
         }
+        measuredBytes = bytes;
         atLimit = now;
         long end = System.nanoTime();
         nextTicks = end + Math.max(PAUSE_NANOS_MIN, PAUSE_FACTOR * (end - start));

@@ -421,10 +421,16 @@ final class GroupLoop implements LogReplica, GroupScope {
 
     private Batch admitted(Batch batch) {
         MemoryPressure pressure = listener.memoryPressure();
-        if (!listener.hasRoom() || pressure == MemoryPressure.MESSAGES) {
-            return Admission.without(batch, command -> machine.storesMessage(command.get(0) & 0xFF));
+        boolean isFull = !listener.hasRoom() || pressure == MemoryPressure.MESSAGES;
+        if (!isFull && pressure == MemoryPressure.NONE) {
+            return batch;
         }
-        return pressure == MemoryPressure.NONE ? batch : Admission.without(batch, machine::addsSubject);
+        boolean hasReserve = listener.hasReserve();
+        return Admission.without(
+                batch,
+                command -> machine.storesMessage(command.get(0) & 0xFF)
+                        && (isFull || machine.addsSubject(command.duplicate()))
+                        && !(hasReserve && machine.mayUseReserve(command)));
     }
 
     private void reportHeap(long bytes) {

@@ -30,6 +30,14 @@ public interface GroupMachine {
         return false;
     }
 
+    /// Whether a command that [#storesMessage] helps to empty a full node, and is admitted from its reserve. From any
+    /// thread.
+    ///
+    /// @param command from its kind byte
+    default boolean mayUseReserve(ByteBuffer command) {
+        return false;
+    }
+
     /// An estimate of the heap that the state holds. Asked after each entry, so it must be cheap.
     default long heapBytes() {
         return 0;

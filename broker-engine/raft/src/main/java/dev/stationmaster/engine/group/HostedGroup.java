@@ -349,6 +349,12 @@ final class HostedGroup implements LocalReplica.Host {
     }
 
     @Override
+    public boolean hasReserve() {
+        DiskSpace disk = node.diskSpace().get();
+        return (disk == null || disk.hasReserve()) && memory.hasReserve(members());
+    }
+
+    @Override
     public long spareDiskBytes() {
         DiskSpace disk = node.diskSpace().get();
         return disk == null ? Long.MAX_VALUE : disk.spareBytes();

@@ -16,6 +16,11 @@ interface LoopListener {
     /// Whether the group may store messages: the disks of its nodes have room.
     boolean hasRoom();
 
+    /// Whether this node has disk space and heap left for [GroupMachine#mayUseReserve].
+    default boolean hasReserve() {
+        return false;
+    }
+
     /// See [GroupScope#spareDiskBytes].
     default long spareDiskBytes() {
         return Long.MAX_VALUE;

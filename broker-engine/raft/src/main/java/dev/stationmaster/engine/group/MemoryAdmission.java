@@ -84,6 +84,12 @@ public final class MemoryAdmission {
         return worst == null ? MemoryPressure.NONE : worst.status.pressure();
     }
 
+    /// Whether every member is less than a quarter above its limit.
+    boolean hasReserve(List<Integer> members) {
+        Report worst = worst(members);
+        return worst == null || worst.status.usedBytes() < worst.status.limitBytes() + worst.status.limitBytes() / 4;
+    }
+
     /// The error for a message to a group that takes none, which counts as refused; null when it takes some.
     @Nullable
     JetStreamError tryRefuse(List<Integer> members) {

@@ -559,6 +559,11 @@ public final class NodeGroups implements GroupHost {
         return memory;
     }
 
+    /// Whether no node is short of disk space or heap.
+    public boolean isUnconstrained() {
+        return room.isEverywhere() && !memory.isUnderPressure();
+    }
+
     /// The error for a message to a group that takes none for lack of memory; null when it takes some.
     public @Nullable JetStreamError tryRefuseForMemory(GroupId group) {
         return memory.isUnderPressure() ? memory.tryRefuse(members(group)) : null;

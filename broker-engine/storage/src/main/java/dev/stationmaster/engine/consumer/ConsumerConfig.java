@@ -17,9 +17,8 @@ import java.util.regex.Pattern;
 /// @param filters empty: every subject
 /// @param singleFilter whether the filter came as `filter_subject`, not as `filter_subjects`
 /// @param deliverSubject `""`: a pull consumer
-/// @param ephemeral lives on the leader only and is no command (architecture.md#consumers): mem_storage or one
-/// replica and not
-///                  durable, on a limits stream
+/// @param ephemeral exists only on the leader (architecture.md#consumers): `mem_storage` and not durable, on a
+/// limits stream
 public record ConsumerConfig(
         String name,
         boolean durable,

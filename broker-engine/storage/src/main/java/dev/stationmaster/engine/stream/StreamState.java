@@ -26,6 +26,14 @@ import org.jspecify.annotations.Nullable;
 /// Every decision depends on this state, the arguments and the given group time alone, so all replicas decide alike.
 /// Confined to the group loop.
 public final class StreamState {
+    public static final int LARGE_HEADERS_LEVEL = 7;
+
+    /// The limit of nats-server, and of every stream below [#LARGE_HEADERS_LEVEL].
+    public static final int NATS_HEADER_BYTES_MAX = 65_535;
+
+    /// An AMQP content header of the largest frame fits, in Base64.
+    public static final int HEADER_BYTES_MAX = 192 * 1024;
+
     /// Version 1 has no marks of origins. Version 3 adds the timers, and is written only if the stream uses them.
     /// Version 4 adds the corrected times, and is written only if there are some.
     /// Version 5 adds the causes of removals, and is written once they are recorded.
@@ -332,6 +340,11 @@ public final class StreamState {
     }
 
     /// Whether the sequences and the duplicate window have room for so many more messages and IDs.
+    /// Part of apply. Not stored: it follows from the feature level of each entry.
+    public void allowLargeHeaders(boolean allows) {
+        validator.allowLargeHeaders(allows);
+    }
+
     boolean hasRoomFor(int messageCount, int idCount) {
         return messageCount <= SEQUENCE_MAX - index.lastSequence() && dedupe.hasRoomFor(idCount);
     }

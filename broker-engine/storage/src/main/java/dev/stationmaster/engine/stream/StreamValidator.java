@@ -12,19 +12,22 @@ import org.jspecify.annotations.Nullable;
 /// Decides whether a stream accepts an append, a purge or a delete. The order of checks is that of JetStream
 /// (`processJetStreamMsg` in nats-server). Confined to the group loop.
 final class StreamValidator {
-    private static final int HEADERS_MAX = 65_535;
-
     /// Bytes of a subject that a record has room for.
     private static final int SUBJECT_MAX = 65_535;
 
     private final Supplier<StreamConfig> config;
     private final MessageIndex index;
     private final Deduplicator dedupe;
+    private int headerBytesMax = StreamState.NATS_HEADER_BYTES_MAX;
 
     StreamValidator(Supplier<StreamConfig> config, MessageIndex index, Deduplicator dedupe) {
         this.config = config;
         this.index = index;
         this.dedupe = dedupe;
+    }
+
+    void allowLargeHeaders(boolean allows) {
+        headerBytesMax = allows ? StreamState.HEADER_BYTES_MAX : StreamState.NATS_HEADER_BYTES_MAX;
     }
 
     /// Why a message is not stored, apart from the stream's limits; null if it is.
@@ -132,7 +135,7 @@ final class StreamValidator {
         if (config().maxMessageSize() >= 0 && (long) headers.length + payload.length > config().maxMessageSize()) {
             return JetStreamErrors.MESSAGE_SIZE_EXCEEDS_MAXIMUM_ALLOWED;
         }
-        return headers.length > HEADERS_MAX
+        return headers.length > headerBytesMax
                 ? JetStreamErrors.HEADER_SIZE_EXCEEDS_MAXIMUM_ALLOWED_OF_64K.about("got " + headers.length + " bytes")
                 : null;
     }

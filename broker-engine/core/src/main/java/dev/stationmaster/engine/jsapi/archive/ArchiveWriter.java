@@ -4,8 +4,6 @@ import dev.stationmaster.engine.partition.ArchivedSchedules;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.partition.StreamArchive;
-import java.util.List;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Encodes an archive piece by piece: the head, each message, then the end. A piece may be empty.
@@ -24,21 +22,12 @@ public interface ArchiveWriter {
     }
 
     /// The uncompressed format of [StreamArchive]. Confined to the stream's group loop.
-    ///
-    /// @param moreConsumers images to add to those of the head
-    static ArchiveWriter stationmaster(PartitionView stream, List<byte[]> moreConsumers) {
+    static ArchiveWriter stationmaster(PartitionView stream) {
         StreamArchive.Writer writer = new StreamArchive.Writer();
         return new ArchiveWriter() {
             @Override
             public byte[] head(StreamArchive.Head head) {
-                return writer.head(new StreamArchive.Head(
-                        head.config(),
-                        head.firstSequence(),
-                        head.lastSequence(),
-                        head.lastTimeNanos(),
-                        head.marks(),
-                        Stream.concat(head.consumers().stream(), moreConsumers.stream())
-                                .toList()));
+                return writer.head(head);
             }
 
             @Override

@@ -11,6 +11,7 @@ import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.TopicRouter;
 import io.netty.channel.Channel;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /// A node's AMQP 0-9-1 server. Thread-safe.
 public final class AmqpServer implements ChannelServer {
@@ -19,6 +20,9 @@ public final class AmqpServer implements ChannelServer {
 
     static final String PROTOCOL = "amqp";
 
+    /// After this time clients are admitted anyway, and each declaration settles its own queue.
+    private static final long SETTLE_SECONDS_MAX = 5;
+
     private final AmqpServices services;
     private final Sweeper sweeper;
     private final GroupQueueMigration migration;
@@ -26,6 +30,9 @@ public final class AmqpServer implements ChannelServer {
     private final ApiPublisher publisher;
     private final StoredTopology stored;
     private final CompletableFuture<Void> loaded;
+
+    /// Also waits for the queues of this node's predecessor.
+    private final CompletableFuture<Void> admitting;
 
     /// Starts to load the topology.
     public AmqpServer(ProtocolContext context) {
@@ -53,17 +60,19 @@ public final class AmqpServer implements ChannelServer {
         this.stored = new StoredTopology(services, table);
         table.view().observe(topology);
         this.loaded = table.view().loaded();
+        this.admitting = loaded.thenCompose(_ -> BlockingCalls.run(new OrphanedQueues(services)::settlePredecessor)
+                .completeOnTimeout(null, SETTLE_SECONDS_MAX, TimeUnit.SECONDS));
         loaded.thenRun(() -> stations.serveEvictions(new DeadLetterRouter(services, node)));
     }
 
     @Override
     public void accept(Channel channel) {
-        new AmqpConnection(services, loaded, channel).install();
+        new AmqpConnection(services, admitting, channel).install();
     }
 
     @Override
     public synchronized void sweep() {
-        if (loaded.isDone()) {
+        if (admitting.isDone()) {
             sweeper.sweep();
             migration.sweep();
             policyMigration.sweep();

@@ -8,10 +8,19 @@ import java.util.Set;
 /// Routes messages from an exchange to a queue or another exchange.
 ///
 /// @param arguments normalized
-/// @param user who made it; not part of its identity
-record Binding(String source, String destination, boolean isToExchange, String key, FieldTable arguments, String user) {
+/// @param users not part of its identity
+record Binding(
+        String source, String destination, boolean isToExchange, String key, FieldTable arguments, RouteUsers users) {
     static final String MATCH = "x-match";
     static final Set<String> MATCH_MODES = Set.of("all", "any", "all-with-x", "any-with-x");
+
+    Binding(String source, String destination, boolean isToExchange, String key, FieldTable arguments, String user) {
+        this(source, destination, isToExchange, key, arguments, new RouteUsers(user));
+    }
+
+    Binding with(RouteUsers changed) {
+        return new Binding(source, destination, isToExchange, key, arguments, changed);
+    }
 
     /// The rule of a headers exchange. An argument without a value only asks for the header to be there.
     boolean matches(FieldTable headers) {

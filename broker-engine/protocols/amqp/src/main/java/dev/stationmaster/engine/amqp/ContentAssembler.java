@@ -4,7 +4,6 @@ import dev.stationmaster.engine.amqpcodec.Envelope;
 import dev.stationmaster.engine.amqpcodec.MessageProperties;
 import dev.stationmaster.engine.amqpcodec.WireFormat;
 import dev.stationmaster.engine.net.ReassemblyBudget;
-import dev.stationmaster.engine.stationclient.MessageHeaders;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import java.util.Optional;
@@ -99,10 +98,6 @@ final class ContentAssembler {
         }
         if (size < 0 || size > messageBytesMax) {
             throw AmqpException.tooLarge(ReplyCode.PRECONDITION_FAILED, "a message", size, messageBytesMax);
-        }
-        if (in.readableBytes() > MessageHeaders.BYTES_MAX) {
-            throw AmqpException.tooLarge(
-                    ReplyCode.PRECONDITION_FAILED, "a content header", in.readableBytes(), MessageHeaders.BYTES_MAX);
         }
         bodyBytes = (int) size;
         byte[] header = WireFormat.readBytes(in, in.readableBytes());

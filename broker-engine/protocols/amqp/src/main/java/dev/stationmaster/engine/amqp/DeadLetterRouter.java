@@ -57,7 +57,14 @@ final class DeadLetterRouter implements EvictedMessages.Handler {
                 || queue.settings().arguments().deadLetterRoutingKey().isPresent();
         Origin origin = isRerouted ? Origin.REROUTED : Origin.DEAD_LETTERED;
         Envelope envelope = DeathHistory.deadLetter(original, queue, reason, before);
-        Collection<Queue> routed = route(queue, envelope, DeathHistory.routingKeys(envelope, origin));
+        List<String> keys = DeathHistory.routingKeys(envelope, origin);
+        if (!mayRoute(queue, envelope, keys)) {
+            return CompletableFuture.completedFuture(kept(
+                    reason,
+                    "no user who declared the queue may write to its dead-letter "
+                            + (envelope.exchange().isEmpty() ? "queue" : "exchange '" + envelope.exchange() + "'")));
+        }
+        Collection<Queue> routed = route(queue, envelope, keys);
         List<Queue> targets = routed.stream()
                 .filter(target -> !DeathHistory.wouldCycle(envelope, target))
                 .toList();
@@ -112,24 +119,42 @@ final class DeadLetterRouter implements EvictedMessages.Handler {
         return one.settlement() == Settlement.ACK || other.settlement() == Settlement.RETRY ? other : one;
     }
 
-    /// With the current rights of the user who declared the queue.
+    private boolean mayRoute(Queue source, Envelope envelope, List<String> keys) {
+        VirtualHost host = VirtualHost.of(source.name());
+        if (!envelope.exchange().isEmpty()) {
+            return mayWrite(source, Rights.EXCHANGE, host.qualify(envelope.exchange()));
+        }
+        List<Queue> queues = queuesNamed(host, keys);
+        return queues.isEmpty() || queues.stream().anyMatch(queue -> mayWrite(source, Rights.STATION, queue.station()));
+    }
+
+    /// By the current rights of the users who declared the queue.
+    private boolean mayWrite(Queue source, String kind, String name) {
+        return source.declarer()
+                .users()
+                .anyMatch(user -> new Rights(services.router().rightsOf(user)).mayWrite(kind, name));
+    }
+
+    private List<Queue> queuesNamed(VirtualHost host, List<String> keys) {
+        return keys.stream()
+                .distinct()
+                .filter(key -> !key.startsWith("\0"))
+                .flatMap(key -> services.router().destination(host.qualify(key)).stream())
+                .toList();
+    }
+
     private Collection<Queue> route(Queue source, Envelope envelope, List<String> keys) {
         MessageRouter router = services.router();
-        Rights rights = new Rights(router.rightsOf(source.declarer().user()));
         VirtualHost host = VirtualHost.of(source.name());
         if (envelope.exchange().isEmpty()) {
-            List<Queue> queues = keys.stream()
-                    .distinct()
-                    .filter(key -> !key.startsWith("\0"))
-                    .flatMap(key -> router.destination(host.qualify(key)).stream())
-                    .filter(queue -> rights.mayWrite(Rights.STATION, queue.station()))
+            List<Queue> queues = queuesNamed(host, keys).stream()
+                    .filter(queue -> mayWrite(source, Rights.STATION, queue.station()))
                     .toList();
             services.counters().onDefaultExchange(host.qualify(""), queues);
             return queues;
         }
         return services.topology()
                 .exchange(host.qualify(envelope.exchange()))
-                .filter(exchange -> rights.mayWrite(Rights.EXCHANGE, exchange.name()))
                 .map(exchange ->
                         router.route(exchange, keys, envelope.properties().headers(), Optional.empty()))
                 .orElse(List.of());

@@ -50,6 +50,9 @@ final class ExchangeDeclarations {
 
     void declare(Exchange wanted) {
         String name = wanted.name();
+        if (rights.mayWrite(Rights.EXCHANGE, name)) {
+            topology.exchange(name).filter(Exchange::isAutoDelete).ifPresent(new OrphanedQueues(services)::unbindFrom);
+        }
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             Optional<Exchange> current = topology.exchange(name);
             if (current.isPresent()) {
@@ -117,11 +120,13 @@ final class ExchangeDeclarations {
         if (current.isEmpty()) {
             requireBelow(topology.bindings().size(), BINDINGS_MAX, "bindings");
         }
-        // The first user stays, so that one with fewer rights cannot stop the copies of a topic.
-        if (current.isEmpty()
-                || !new Rights(services.router().rightsOf(current.get().user()))
-                        .mayRead(Rights.EXCHANGE, binding.source())) {
-            services.store().put(binding);
+        RouteUsers users = current.map(Binding::users)
+                .filter(known -> known.anyMatch(
+                        one -> new Rights(services.router().rightsOf(one)).mayRead(Rights.EXCHANGE, binding.source())))
+                .map(known -> services.store().withUser(known, rights.client()))
+                .orElse(binding.users());
+        if (current.filter(stored -> stored.users().equals(users)).isEmpty()) {
+            services.store().put(binding.with(users));
         }
     }
 

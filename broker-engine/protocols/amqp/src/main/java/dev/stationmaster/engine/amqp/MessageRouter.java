@@ -160,7 +160,9 @@ final class MessageRouter implements TopicRouter {
         }
 
         private void follow(Binding binding, @Nullable TopicAddress topic) {
-            if (topic != null && !rightsOf(binding.user()).topics().mayRead(topic.station(), topic.topic())) {
+            if (topic != null
+                    && !binding.users()
+                            .anyMatch(user -> rightsOf(user).topics().mayRead(topic.station(), topic.topic()))) {
                 return;
             }
             hasMatch = true;
@@ -183,6 +185,13 @@ final class MessageRouter implements TopicRouter {
     /// Only for asking about the current rights of a user who made a binding or a queue.
     StationClient rightsOf(String user) {
         return users.computeIfAbsent(user, _ -> stations.openDetached(user, AmqpServer.PROTOCOL, "binding"));
+    }
+
+    /// The first user of a route who was not deleted, or else its first.
+    String existingUser(RouteUsers route) {
+        return node.userExists(route.first())
+                ? route.first()
+                : route.later().stream().filter(node::userExists).findFirst().orElse(route.first());
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.amqpcodec.MessageProperties;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
-import dev.stationmaster.engine.stationclient.MessageHeaders;
 import io.netty.buffer.ByteBufUtil;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,11 +15,17 @@ final class PlainHeaders {
     /// For the exchange, the routing key, the topic and the broker's own headers.
     private static final int RESERVED_BYTES = 2048;
 
+    /// What NATS clients and nodes of an earlier release accept.
+    private static final int USUAL_BYTES_MAX = 64 * 1024;
+
+    private static final int BESIDE_LARGE_PROPERTIES_BYTES = 8 * 1024;
+
     private PlainHeaders() {}
 
     /// Removes the largest headers until the rest fits beside the properties.
     static void trim(List<Header> headers, MessageProperties properties) {
-        long available = MessageHeaders.BYTES_MAX - RESERVED_BYTES - properties.encoded().length * 4L / 3;
+        long left = USUAL_BYTES_MAX - RESERVED_BYTES - properties.encoded().length * 4L / 3;
+        long available = left < 0 ? BESIDE_LARGE_PROPERTIES_BYTES : left;
         long needed = 0;
         for (Header header : headers) {
             needed += sizeOf(header);

@@ -49,7 +49,23 @@ record Queue(
     }
 
     /// @param process as in [NodeLiveness]; while the queue is being deleted, the one that does it
-    record Declarer(String user, String connection, String process) {}
+    record Declarer(RouteUsers users, String connection, String process) {
+        Declarer(String user, String connection, String process) {
+            this(new RouteUsers(user), connection, process);
+        }
+
+        String user() {
+            return users.first();
+        }
+
+        Declarer on(String otherProcess) {
+            return new Declarer(users, connection, otherProcess);
+        }
+
+        Declarer with(RouteUsers changed) {
+            return new Declarer(changed, connection, process);
+        }
+    }
 
     static Queue undeclared(String name, QueueAddress address) {
         return new Queue(
@@ -139,8 +155,11 @@ record Queue(
     }
 
     Queue deletingOn(String process) {
-        Declarer deleter = new Declarer(declarer.user(), declarer.connection(), process);
-        return new Queue(name, address, settings, kind, deleter, State.DELETING, stationId, revision);
+        return with(declarer.on(process)).with(State.DELETING, stationId);
+    }
+
+    Queue with(Declarer changed) {
+        return new Queue(name, address, settings, kind, changed, state, stationId, revision);
     }
 
     Queue withRevision(long changed) {

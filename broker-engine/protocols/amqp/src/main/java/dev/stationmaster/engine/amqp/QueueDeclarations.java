@@ -50,6 +50,10 @@ final class QueueDeclarations {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             Optional<Queue> existing = services.queues().awaitStable(name);
             if (existing.isPresent()) {
+                if (new OrphanedQueues(services)
+                        .tryReclaim(existing.get(), client.identity().user())) {
+                    continue;
+                }
                 return redeclare(existing.get(), settings);
             }
             Rights.requireUnreserved("queue", requestedName);
@@ -109,12 +113,32 @@ final class QueueDeclarations {
                                 settings.arguments()),
                         queue.name());
         services.usage().markUsed(queue);
+        if (queue.hasDeadLetterExchange() && client.mayRead(queue.station())) {
+            addUser(queue.name());
+        }
         Optional<GroupInfo> group = describe(queue);
         if (group.isEmpty() && client.mayRead(queue.station())) {
             services.queues().declareGroup(queue, client);
             group = describe(queue);
         }
         return statusOf(queue, group);
+    }
+
+    /// Lets the queue dead-letter with this user's rights too.
+    private void addUser(String name) {
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            Queue queue = services.topology().queue(name).filter(Queue::isReady).orElse(null);
+            if (queue == null) {
+                return;
+            }
+            RouteUsers users = services.store().withUser(queue.declarer().users(), client);
+            if (users.equals(queue.declarer().users())
+                    || services.store()
+                            .tryPut(queue.with(queue.declarer().with(users)))
+                            .isPresent()) {
+                return;
+            }
+        }
     }
 
     static void requireEquivalent(String kind, String name, Map<String, Object> received, Map<String, Object> current) {

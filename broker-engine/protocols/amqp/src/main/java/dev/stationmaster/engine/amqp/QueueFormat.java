@@ -65,7 +65,7 @@ final class QueueFormat {
                         QueueArguments.parse(arguments)),
                 kind,
                 new Queue.Declarer(
-                        json.required("user").asString(),
+                        TopologyFormat.readUsers(json),
                         json.required("connection").asString(),
                         json.required("process").asString()),
                 Queue.State.valueOf(json.required("state").asString().toUpperCase(Locale.ROOT)),

@@ -137,6 +137,12 @@ final class QueueLifecycle {
         }
     }
 
+    /// Makes an auto-delete queue wait for its next consumer, as if this process had just created it. Does nothing if
+    /// its record has changed.
+    void tryRenew(Queue queue) {
+        store.tryPut(queue.with(queue.declarer().on(process)).with(Queue.State.READY, queue.stationId()));
+    }
+
     /// Deletes the queue's bindings, and its station if AMQP created that, or else its group.
     ///
     /// @return false if the queue's record has changed

@@ -95,7 +95,7 @@ final class StoredTopology {
                         .toExchange(binding.isToExchange() ? VirtualHost.localName(binding.destination()) : null)
                         .key(binding.key())
                         .arguments(JsonArguments.toJson(binding.arguments()))
-                        .user(binding.user())
+                        .user(services.router().existingUser(binding.users()))
                         .build())
                 .toList();
     }

@@ -29,6 +29,9 @@ final class TopologyFormat {
     /// Of a record with a qualified name, an alternate exchange or a queue's kind, which version 1 lacks.
     static final int EXTENDED_VERSION = 2;
 
+    /// Of a queue or binding with several [RouteUsers].
+    private static final int USERS_VERSION = 3;
+
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private TopologyFormat() {}
@@ -89,15 +92,15 @@ final class TopologyFormat {
     }
 
     static byte[] encode(Binding binding) {
-        return JSON.writeValueAsBytes(versioned(binding.source())
+        ObjectNode json = versioned(binding.source())
                 .put("source", binding.source())
                 .put("destination", binding.destination())
                 .put("to_exchange", binding.isToExchange())
                 .put("key", binding.key())
                 .put(
                         "arguments",
-                        Base64.getEncoder().encodeToString(binding.arguments().encode()))
-                .put("user", binding.user()));
+                        Base64.getEncoder().encodeToString(binding.arguments().encode()));
+        return JSON.writeValueAsBytes(writeUsers(binding.users(), json));
     }
 
     static Binding decodeBinding(byte[] stored) {
@@ -109,11 +112,26 @@ final class TopologyFormat {
                 json.required("key").asString(),
                 FieldTable.parse(
                         Base64.getDecoder().decode(json.path("arguments").asString(""))),
-                json.required("user").asString());
+                readUsers(json));
+    }
+
+    private static ObjectNode writeUsers(RouteUsers users, ObjectNode json) {
+        json.put("user", users.first());
+        if (!users.later().isEmpty()) {
+            users.later().forEach(json.put("version", USERS_VERSION).putArray("later_users")::add);
+        }
+        return json;
+    }
+
+    static RouteUsers readUsers(JsonNode json) {
+        return new RouteUsers(
+                json.required("user").asString(),
+                json.path("later_users").valueStream().map(JsonNode::asString).toList());
     }
 
     static byte[] encode(Queue queue) {
-        return JSON.writeValueAsBytes(QueueFormat.write(queue, versioned(queue.name())));
+        return JSON.writeValueAsBytes(
+                writeUsers(queue.declarer().users(), QueueFormat.write(queue, versioned(queue.name()))));
     }
 
     static Queue decodeQueue(byte[] stored, long revision) {
@@ -127,9 +145,9 @@ final class TopologyFormat {
     private static JsonNode parse(byte[] stored) {
         JsonNode json = JSON.readTree(stored);
         int version = json.path("version").asInt(0);
-        if (version < VERSION || version > EXTENDED_VERSION) {
+        if (version < VERSION || version > USERS_VERSION) {
             throw new IllegalArgumentException("The record has version " + json.path("version")
-                    + ", but this build reads up to version " + EXTENDED_VERSION);
+                    + ", but this build reads up to version " + USERS_VERSION);
         }
         return json;
     }

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.RecordTable;
+import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationServices;
 import java.util.List;
@@ -64,6 +65,13 @@ final class TopologyStore {
                     .ifPresent(winner -> BlockingCalls.await(table.view().reached(winner.revision())));
             return Optional.empty();
         }
+    }
+
+    /// The users of a route that this client has declared again. While nodes of an earlier release may read the record,
+    /// it only replaces a deleted user.
+    RouteUsers withUser(RouteUsers users, StationClient client) {
+        RouteUsers changed = users.with(client.identity().user(), client::userExists);
+        return changed.later().isEmpty() || stations.hasFeatureLevel(RouteUsers.FEATURE_LEVEL) ? changed : users;
     }
 
     void put(Binding binding) {

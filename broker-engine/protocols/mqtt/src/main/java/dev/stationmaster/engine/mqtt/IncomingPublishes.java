@@ -259,6 +259,10 @@ final class IncomingPublishes {
         if (isSchemaViolation && retains && message.payload().length == 0) {
             // Otherwise nothing could clear a retained message under a schema.
             acceptAfter(entry, scope.services().retained().clear(message));
+        } else if (refused.kind() == Kind.NOT_ALLOWED && (!writer.isV5() || message.qos() == 0)) {
+            // As Mosquitto does: after a disconnect the client would resend the message, and never get past it.
+            connection.counters().onPublishDenied(refused.reason());
+            accept(entry);
         } else if (isSchemaViolation && (refused.isDeadLetter() || message.qos() == 0)) {
             connection.count(ReasonCode.PAYLOAD_FORMAT_INVALID);
             accept(entry);

@@ -39,6 +39,11 @@ public final class MqttServer implements ChannelServer {
                 inflightMax,
                 clients,
                 sessions,
+                new OrphanedSessions(
+                        index,
+                        sessions,
+                        stations.liveness(),
+                        stations.table(SessionRecords.TABLE).view().loaded()),
                 retained,
                 cleanup,
                 steps,

@@ -13,6 +13,7 @@ record MqttServices(
         int inflightMax,
         ClientIdRegistry clients,
         SessionRecords sessions,
+        OrphanedSessions orphans,
         RetainedMessages retained,
         RetainedCleanup cleanup,
         DeletionSteps deletions,

@@ -71,18 +71,23 @@ final class MqttSession implements ClientIdRegistry.Holder {
         String topic = will == null ? "" : will.message().topic();
         String station = client.locate(topic).station();
         if (will != null && !client.topics().mayWrite(station, topic)) {
-            throw new MqttException(
-                    ReasonCode.NOT_AUTHORIZED,
-                    "will refused: " + client.topics().writeRefusal(station, topic));
+            String refusal = "will refused: " + client.topics().writeRefusal(station, topic);
+            if (scope.writer().isV5()) {
+                throw new MqttException(ReasonCode.NOT_AUTHORIZED, refusal);
+            }
+            // As Mosquitto does. The will is dropped when it is due.
+            connection.counters().onPublishDenied(refusal);
         }
         String problem = client.upgradeProblem(topic);
         if (!problem.isEmpty()) {
             throw new MqttException(ReasonCode.TOPIC_NAME_INVALID, problem);
         }
         // The backlog of a stored session may be being copied.
-        CompletableFuture<Void> mayOpen = request.isCleanStart()
-                ? CompletableFuture.completedFuture(null)
-                : services.deletions().ended();
+        CompletableFuture<Void> mayOpen = services.orphans()
+                .settleBefore(request, client.identity().user())
+                .thenCompose(_ -> request.isCleanStart()
+                        ? CompletableFuture.completedFuture(null)
+                        : services.deletions().ended());
         opened = client.onExecutor(mayOpen.thenCompose(_ -> isClosing
                         ? CompletableFuture.completedFuture(true)
                         : services.clients().claim(scope.name(), this, request.isIdAssigned())))

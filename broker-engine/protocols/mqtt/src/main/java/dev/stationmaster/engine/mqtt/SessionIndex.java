@@ -4,20 +4,31 @@ import dev.stationmaster.engine.stationclient.RecordView;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
 import dev.stationmaster.engine.stationclient.StoredRecord;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// This node's summary of all session records, for limits and sweeps. It is slightly behind the table. Written on the
 /// services' thread, read on any.
 final class SessionIndex implements RecordView.Observer {
+    /// More sessions with the same will are not one device.
+    private static final int SAME_WILL_MAX = 16;
+
     private final ClientIdRegistry clients;
     private final Map<String, Summary> summaries = new ConcurrentHashMap<>();
+
+    /// The names of the connected sessions by their [Summary#willKey].
+    private final Map<Integer, Set<String>> byWill = new ConcurrentHashMap<>();
+
     private final AtomicInteger persistentCount = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
 
@@ -25,7 +36,13 @@ final class SessionIndex implements RecordView.Observer {
     private volatile long pageBytes;
 
     /// @param willDelaySeconds negative without a will
-    record Summary(SessionRecord.Presence presence, long willDelaySeconds, List<TopicFilter> shares, int bytes) {}
+    /// @param willKey a hash of its user and its will
+    record Summary(
+            SessionRecord.Presence presence, long willDelaySeconds, int willKey, List<TopicFilter> shares, int bytes) {
+        boolean isConnectedWithWill() {
+            return willDelaySeconds >= 0 && presence.state() == SessionRecord.State.CONNECTED;
+        }
+    }
 
     SessionIndex(ClientIdRegistry clients) {
         this.clients = clients;
@@ -35,6 +52,14 @@ final class SessionIndex implements RecordView.Observer {
     public void onChange(String name, Optional<StoredRecord> stored) {
         Summary summary = stored.map(SessionIndex::summarize).orElse(null);
         Summary previous = summary == null ? summaries.remove(name) : summaries.put(name, summary);
+        if (previous != null && previous.isConnectedWithWill()) {
+            byWill.computeIfPresent(
+                    previous.willKey(), (_, names) -> names.remove(name) && names.isEmpty() ? null : names);
+        }
+        if (summary != null && summary.isConnectedWithWill()) {
+            byWill.computeIfAbsent(summary.willKey(), _ -> ConcurrentHashMap.newKeySet(1))
+                    .add(name);
+        }
         count(previous, -1);
         count(summary, 1);
         clients.holder(name)
@@ -48,8 +73,19 @@ final class SessionIndex implements RecordView.Observer {
         return new Summary(
                 record.presence(),
                 will == null ? -1 : will.delaySeconds(),
+                will == null ? 0 : keyOf(record.user(), will),
                 record.sharedFilters(),
                 stored.value().length);
+    }
+
+    private static int keyOf(String user, Will will) {
+        return Objects.hash(
+                user, will.message().topic(), Arrays.hashCode(will.message().payload()));
+    }
+
+    /// The first few connected sessions of the user that have this will, and rarely one with another.
+    Stream<String> withSameWill(String user, Will will) {
+        return byWill.getOrDefault(keyOf(user, will), Set.of()).stream().limit(SAME_WILL_MAX);
     }
 
     private void count(@Nullable Summary summary, int sign) {
