@@ -4,6 +4,7 @@ import dev.stationmaster.gateway.broker.BrokerException.Kind;
 import io.nats.client.AuthenticationException;
 import io.nats.client.Connection;
 import io.nats.client.Options;
+import io.nats.client.support.Encoding;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -121,7 +122,8 @@ public final class NatsBrokers implements Brokers {
             opened.completeExceptionally(refused("Authorization Violation"));
             threads.execute(() -> close(connecting));
         });
-        String name = connectionId + "::" + credentials.username();
+        // jnats escapes the user and the password in CONNECT, but not the name or the token.
+        String name = connectionId + "::" + Encoding.jsonEncode(credentials.username());
         Options.Builder options = withCredentials(options(link, name), credentials);
         threads.execute(() -> open(options, opened));
         link.attach(join(opened));
@@ -169,7 +171,8 @@ public final class NatsBrokers implements Brokers {
     private static Options.Builder withCredentials(Options.Builder options, Credentials credentials) {
         options.maxReconnects(60);
         return credentials.password().isEmpty()
-                ? options.token(credentials.connectionToken().toCharArray())
+                ? options.token(
+                        Encoding.jsonEncode(credentials.connectionToken()).toCharArray())
                 : options.userInfo(credentials.username(), credentials.password());
     }
 

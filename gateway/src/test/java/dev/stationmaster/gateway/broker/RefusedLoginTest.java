@@ -20,6 +20,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Logins at three brokers that let nobody in, or not for long.
 class RefusedLoginTest {
@@ -27,6 +29,7 @@ class RefusedLoginTest {
     private final AtomicInteger asked = new AtomicInteger();
     private final CountDownLatch revoked = new CountDownLatch(1);
     private volatile boolean letsIn;
+    private volatile String connect;
     private NatsBrokers brokers;
 
     @BeforeEach
@@ -55,9 +58,11 @@ class RefusedLoginTest {
                 asked.incrementAndGet();
                 say(client, "INFO {\"server_id\":\"x\",\"version\":\"2.10.0\",\"headers\":true,\"max_payload\":1024}");
                 var in = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
-                if (in.readLine() == null) {
+                String line = in.readLine();
+                if (line == null) {
                     continue;
                 }
+                connect = line;
                 if (letsIn) {
                     say(client, "PONG");
                     revoked.await();
@@ -79,6 +84,17 @@ class RefusedLoginTest {
         assertThatThrownBy(() -> brokers.login(new Credentials("app", "wrong", "", account)))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.kind()).isEqualTo(Kind.LOGIN_REFUSED));
+    }
+
+    @Test
+    void quotesInTheUserNameOrTheTokenAddNoFieldToConnect() {
+        String text = "x\",\"name\":\"y\\/\r\n";
+        assertThatThrownBy(() -> brokers.login(new Credentials(text, "", text, 1)))
+                .isInstanceOf(BrokerException.class);
+
+        JsonNode sent = JsonMapper.shared().readTree(connect.substring("CONNECT ".length()));
+        assertThat(sent.path("name").asString()).endsWith("::" + text);
+        assertThat(sent.path("auth_token").asString()).isEqualTo(text);
     }
 
     @Test

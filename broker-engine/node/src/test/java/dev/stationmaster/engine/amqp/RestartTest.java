@@ -20,6 +20,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,24 +100,76 @@ class RestartTest {
         }
     }
 
+    @Test
+    void aNodeThatIsUnreachableForAMomentKeepsItsBindings(@TempDir Path folder) throws Exception {
+        try (ProtocolCluster cluster = ProtocolCluster.start(folder, 1)) {
+            Connection subscriber = Clients.connect(cluster, 1, ROOT);
+            try (Connection publisher = Clients.connect(cluster, 1, ROOT)) {
+                declareTemporaries(subscriber.createChannel());
+                Channel channel = publisher.createChannel();
+                io.nats.client.Connection link = cluster.nats();
+                orphan(cluster, "instance");
+
+                CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS)
+                        .execute(() -> link.subscribe("_SM.ALIVE.crashed"));
+                channel.exchangeDeclare("fanout", "fanout", false, true, null);
+
+                assertThat(Clients.outcomeOf(() -> channel.exchangeDelete("fanout", true)))
+                        .startsWith("406");
+            } finally {
+                subscriber.abort();
+            }
+        }
+    }
+
+    @Test
+    void anAutoDeleteQueueThatWasRenewedBesideItsConsumerEndsWithIt(@TempDir Path folder) throws Exception {
+        try (ProtocolCluster cluster = ProtocolCluster.start(folder, 1);
+                Connection connection = Clients.connect(cluster, 1, ROOT)) {
+            Channel channel = connection.createChannel();
+            channel.queueDeclare("replies", false, false, true, null);
+            String tag = channel.basicConsume("replies", (_, _) -> {}, _ -> {});
+            await().atMost(TIMEOUT).until(() -> stored(cluster, "replies").state() == Queue.State.CONSUMED);
+
+            change(cluster, "replies", queue -> queue.with(Queue.State.READY, queue.stationId()));
+
+            await().atMost(TIMEOUT).until(() -> stored(cluster, "replies").state() == Queue.State.CONSUMED);
+            channel.basicCancel(tag);
+            await().atMost(TIMEOUT)
+                    .until(() -> cluster.services(1).partitionsOf("replies").isEmpty());
+        }
+    }
+
     private static void declareTemporaries(Channel channel) throws Exception {
+        channel.queueDeclare("replies", false, false, true, null);
         channel.exchangeDeclare("fanout", "fanout", false, true, null);
         channel.queueDeclare("instance", false, true, false, null);
         channel.queueBind("instance", "fanout", "");
-        channel.queueDeclare("replies", false, false, true, null);
     }
 
     /// Leaves the records as a crash does.
     private static void orphan(ProtocolCluster cluster, String... names) throws Exception {
-        RecordTable table = cluster.services(1).table(AmqpServer.TABLE);
         for (String name : names) {
-            StoredRecord record = table.get(TopologyFormat.queueKey(name)).get().orElseThrow();
-            Queue queue = TopologyFormat.decodeQueue(record.value(), record.revision());
-            byte[] orphaned = TopologyFormat.encode(queue.with(new Queue.Declarer(ROOT, "gone", "crashed")));
-            table.view()
-                    .reachedEverywhere(
-                            table.put(record.key(), orphaned, record.revision()).get())
-                    .get();
+            change(cluster, name, queue -> queue.with(new Queue.Declarer(ROOT, "gone", "crashed")));
         }
+    }
+
+    private static Queue stored(ProtocolCluster cluster, String name) throws Exception {
+        StoredRecord record = cluster.services(1)
+                .table(AmqpServer.TABLE)
+                .get(TopologyFormat.queueKey(name))
+                .get()
+                .orElseThrow();
+        return TopologyFormat.decodeQueue(record.value(), record.revision());
+    }
+
+    private static void change(ProtocolCluster cluster, String name, UnaryOperator<Queue> change) throws Exception {
+        RecordTable table = cluster.services(1).table(AmqpServer.TABLE);
+        Queue queue = stored(cluster, name);
+        byte[] changed = TopologyFormat.encode(change.apply(queue));
+        table.view()
+                .reachedEverywhere(table.put(TopologyFormat.queueKey(name), changed, queue.revision())
+                        .get())
+                .get();
     }
 }

@@ -12,6 +12,28 @@ final class DiskRoom {
     /// Nodes that this one cannot send to.
     private final Set<Integer> away = ConcurrentHashMap.newKeySet();
 
+    /// Full nodes that admit nothing from their reserve any more.
+    private final Set<Integer> withoutReserve = ConcurrentHashMap.newKeySet();
+
+    void setReserve(int node, boolean hasReserve) {
+        if (hasReserve) {
+            withoutReserve.remove(node);
+        } else {
+            withoutReserve.add(node);
+        }
+    }
+
+    /// Whether the leader has its reserve, and every other member too or else a reachable majority.
+    boolean hasReserve(List<Integer> members, int leader) {
+        if (members.stream().noneMatch(withoutReserve::contains)) {
+            return true;
+        }
+        long able = members.stream()
+                .filter(node -> !withoutReserve.contains(node) && !away.contains(node))
+                .count();
+        return !withoutReserve.contains(leader) && able > members.size() / 2;
+    }
+
     void set(int node, boolean isFull) {
         if (isFull) {
             full.add(node);

@@ -350,8 +350,7 @@ final class HostedGroup implements LocalReplica.Host {
 
     @Override
     public boolean hasReserve() {
-        DiskSpace disk = node.diskSpace().get();
-        return (disk == null || disk.hasReserve()) && memory.hasReserve(members());
+        return room.hasReserve(members(), config.node()) && memory.hasReserve(members());
     }
 
     @Override

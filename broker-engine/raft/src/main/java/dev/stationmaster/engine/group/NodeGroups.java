@@ -54,6 +54,7 @@ public final class NodeGroups implements GroupHost {
     private final ReplicatedLogs logs;
     private final PeerRpc peers;
     private final MemoryAdmission memory;
+    private final DiskReserveReports reserves;
     private final FeatureLevel features = new FeatureLevel();
     private final PeerDamage peerDamage;
     private final ClusterClock clock;
@@ -123,6 +124,7 @@ public final class NodeGroups implements GroupHost {
         this.nodes = config.members();
         this.peers = new PeerRpc(transport);
         this.memory = new MemoryAdmission(config, this::nodes, peers, Ticker.system());
+        this.reserves = new DiskReserveReports(config.node(), this::nodes, peers, room);
         this.peerDamage = new PeerDamage(peers, Ticker.system(), this::damagedGroups);
         this.clock = new ClusterClock(peers, this::otherNodes, Ticker.system(), WallClock.system(), idle);
         this.services = new GroupServices(
@@ -581,6 +583,7 @@ public final class NodeGroups implements GroupHost {
         if (disk != null && disk.changed(System.nanoTime())) {
             onDisk(config.node(), disk.isFull());
         }
+        reserves.turn(disk == null || disk.hasReserve(), System.nanoTime());
         memory.turn();
         clock.turn();
         groups.values().forEach(HostedGroup::turn);

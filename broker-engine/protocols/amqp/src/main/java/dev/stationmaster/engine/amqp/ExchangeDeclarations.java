@@ -51,7 +51,7 @@ final class ExchangeDeclarations {
     void declare(Exchange wanted) {
         String name = wanted.name();
         if (rights.mayWrite(Rights.EXCHANGE, name)) {
-            topology.exchange(name).filter(Exchange::isAutoDelete).ifPresent(new OrphanedQueues(services)::unbindFrom);
+            topology.exchange(name).filter(Exchange::isAutoDelete).ifPresent(new OrphanedQueues(services)::awaitSweep);
         }
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             Optional<Exchange> current = topology.exchange(name);

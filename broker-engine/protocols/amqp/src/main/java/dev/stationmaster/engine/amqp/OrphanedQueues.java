@@ -1,8 +1,10 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.NodeLiveness;
 import dev.stationmaster.engine.stationclient.StationException;
-import java.util.function.Predicate;
+import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -10,6 +12,8 @@ import org.slf4j.LoggerFactory;
 /// seconds later. Thread-safe; the methods block.
 record OrphanedQueues(AmqpServices services) {
     private static final Logger LOG = LoggerFactory.getLogger(OrphanedQueues.class);
+    private static final Duration SWEEP_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /// Call it before this node admits clients. Other nodes may have consumers of an auto-delete queue that this one
     /// has not heard of yet, so only a single node decides about those.
@@ -56,18 +60,26 @@ record OrphanedQueues(AmqpServices services) {
         return false;
     }
 
-    /// Removes the bindings of orphaned exclusive queues from an auto-delete exchange, which may delete it. Otherwise
-    /// the sweep would delete it after it was declared again.
-    void unbindFrom(Exchange exchange) {
-        Predicate<Queue> isDoomed = queue -> queue.settings().isExclusive() && isOrphaned(queue);
-        services.store()
-                .delete(services.store()
-                        .bindingsWhere(binding -> binding.source().equals(exchange.name())
-                                && !binding.isToExchange()
-                                && services.topology()
-                                        .queue(binding.destination())
-                                        .filter(isDoomed)
-                                        .isPresent()));
+    /// Waits until the orphaned exclusive queues of an auto-delete exchange are swept or reachable again. Otherwise
+    /// the sweep would delete the exchange after it was declared again.
+    void awaitSweep(Exchange exchange) {
+        List<String> queues = services
+                .store()
+                .bindingsWhere(binding -> binding.source().equals(exchange.name()) && !binding.isToExchange())
+                .stream()
+                .map(Binding::destination)
+                .toList();
+        long deadline = System.nanoTime() + SWEEP_TIMEOUT.toNanos();
+        while (queues.stream().anyMatch(this::isOrphanedExclusive) && System.nanoTime() - deadline < 0) {
+            BlockingCalls.backOff(POLL_INTERVAL);
+        }
+    }
+
+    private boolean isOrphanedExclusive(String name) {
+        return services.topology()
+                .queue(name)
+                .filter(queue -> queue.settings().isExclusive() && (isOrphaned(queue) || !queue.isReady()))
+                .isPresent();
     }
 
     private boolean isOrphaned(Queue queue) {

@@ -52,9 +52,21 @@ final class Sweeper {
                 services.topology().queues().stream().filter(this::isAbandoned).toList();
         List<Binding> bindings = services.store()
                 .bindingsWhere(binding -> lacksAnEnd(binding) && hasLasted("orphaned", binding, UNREACHABLE));
-        if ((!queues.isEmpty() || !bindings.isEmpty()) && isDeleting.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("amqp-sweep").start(() -> delete(queues, bindings));
+        List<Queue> consumed = services.topology().queues().stream()
+                .filter(this::hasUnrecordedConsumer)
+                .toList();
+        if ((!queues.isEmpty() || !bindings.isEmpty() || !consumed.isEmpty())
+                && isDeleting.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("amqp-sweep").start(() -> apply(queues, bindings, consumed));
         }
+    }
+
+    /// A node that could not see its consumer has renewed the auto-delete queue, which would outlive that consumer.
+    private boolean hasUnrecordedConsumer(Queue queue) {
+        return queue.settings().isAutoDelete()
+                && queue.state() == Queue.State.READY
+                && services.usage().consumerCount(queue) > 0
+                && hasLasted("consumed", queue, GRACE);
     }
 
     private boolean isAbandoned(Queue queue) {
@@ -101,15 +113,16 @@ final class Sweeper {
         return nowNanos - since >= time.toNanos();
     }
 
-    private void delete(List<Queue> queues, List<Binding> bindings) {
+    private void apply(List<Queue> queues, List<Binding> bindings, List<Queue> consumed) {
         try {
             for (Queue queue : queues) {
                 LOG.debug("Deleting abandoned AMQP queue {}", queue.name());
                 services.queues().deleteIf(queue.name(), found -> found.equals(queue) && !isNeededAgain(found));
             }
             services.store().delete(bindings.stream().filter(this::lacksAnEnd).toList());
+            consumed.forEach(services.queues()::markConsumed);
         } catch (StationException e) {
-            LOG.warn("Failed to delete orphaned AMQP bindings; will retry: {}", e.getMessage());
+            LOG.warn("Failed to sweep AMQP queues and bindings; will retry: {}", e.getMessage());
         } finally {
             isDeleting.set(false);
         }

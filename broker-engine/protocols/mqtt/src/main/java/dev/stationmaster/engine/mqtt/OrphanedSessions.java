@@ -40,10 +40,14 @@ final class OrphanedSessions {
     /// Completes on any thread, and never fails. A device without a client ID is recognized by its will.
     CompletableFuture<Boolean> settleBefore(ConnectRequest request, String user) {
         Will will = request.will();
-        return will == null
-                ? started
-                : started.thenCompose(
-                        _ -> settle(index.withSameWill(user, will), process -> !liveness.isReachable(process)));
+        return will == null ? started : started.thenCompose(_ -> settleSame(index.withSameWill(user, will)));
+    }
+
+    /// A will that several sessions share identifies no device, and their node may only be unreachable for a moment.
+    private CompletableFuture<Boolean> settleSame(List<String> names) {
+        return settle(
+                names.stream(),
+                process -> liveness.isPredecessor(process) || (names.size() == 1 && !liveness.isReachable(process)));
     }
 
     private CompletableFuture<Boolean> settle(Stream<String> names, Predicate<String> hasEnded) {

@@ -4,17 +4,17 @@ import dev.stationmaster.engine.stationclient.RecordView;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
 import dev.stationmaster.engine.stationclient.StoredRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// This node's summary of all session records, for limits and sweeps. It is slightly behind the table. Written on the
@@ -27,7 +27,7 @@ final class SessionIndex implements RecordView.Observer {
     private final Map<String, Summary> summaries = new ConcurrentHashMap<>();
 
     /// The names of the connected sessions by their [Summary#willKey].
-    private final Map<Integer, Set<String>> byWill = new ConcurrentHashMap<>();
+    private final Map<Long, Set<String>> byWill = new ConcurrentHashMap<>();
 
     private final AtomicInteger persistentCount = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
@@ -38,7 +38,7 @@ final class SessionIndex implements RecordView.Observer {
     /// @param willDelaySeconds negative without a will
     /// @param willKey a hash of its user and its will
     record Summary(
-            SessionRecord.Presence presence, long willDelaySeconds, int willKey, List<TopicFilter> shares, int bytes) {
+            SessionRecord.Presence presence, long willDelaySeconds, long willKey, List<TopicFilter> shares, int bytes) {
         boolean isConnectedWithWill() {
             return willDelaySeconds >= 0 && presence.state() == SessionRecord.State.CONNECTED;
         }
@@ -78,14 +78,19 @@ final class SessionIndex implements RecordView.Observer {
                 stored.value().length);
     }
 
-    private static int keyOf(String user, Will will) {
-        return Objects.hash(
-                user, will.message().topic(), Arrays.hashCode(will.message().payload()));
+    private static long keyOf(String user, Will will) {
+        byte[] names = (user + '\0' + will.message().topic() + '\0').getBytes(StandardCharsets.UTF_8);
+        byte[] payload = will.message().payload();
+        byte[] all = Arrays.copyOf(names, names.length + payload.length);
+        System.arraycopy(payload, 0, all, names.length, payload.length);
+        return UUID.nameUUIDFromBytes(all).getMostSignificantBits();
     }
 
-    /// The first few connected sessions of the user that have this will, and rarely one with another.
-    Stream<String> withSameWill(String user, Will will) {
-        return byWill.getOrDefault(keyOf(user, will), Set.of()).stream().limit(SAME_WILL_MAX);
+    /// The first few connected sessions of the user that have this will.
+    List<String> withSameWill(String user, Will will) {
+        return byWill.getOrDefault(keyOf(user, will), Set.of()).stream()
+                .limit(SAME_WILL_MAX)
+                .toList();
     }
 
     private void count(@Nullable Summary summary, int sign) {
