@@ -60,6 +60,7 @@ class MovingInTest {
 
     @Test
     void routesOutliveTheUserWhoFirstDeclaredThem() throws Exception {
+        cluster.createStation("plant", 1);
         for (String user : List.of("old", "new")) {
             cluster.addUser(user, List.of("*"), List.of("*"));
             try (Connection connection = Clients.connect(cluster, 1, user)) {
