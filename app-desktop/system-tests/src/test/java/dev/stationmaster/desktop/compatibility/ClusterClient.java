@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -76,6 +77,14 @@ final class ClusterClient implements AutoCloseable {
     /// Sends a JSON request to the brokers and fails if the response is an error.
     JsonNode call(String subject, Map<String, ?> body) throws InterruptedException {
         return parse(subject, nats.request(subject, JSON.writeValueAsBytes(body), TIMEOUT));
+    }
+
+    Optional<JsonNode> findStream(String name) throws InterruptedException {
+        String subject = "$JS.API.STREAM.INFO." + name;
+        Message reply = nats.request(subject, new byte[0], TIMEOUT);
+        return reply != null && JSON.readTree(reply.getData()).at("/error/code").asInt(0) == 404
+                ? Optional.empty()
+                : Optional.of(parse(subject, reply));
     }
 
     /// Publishes an empty message and returns its acknowledgement.

@@ -17,6 +17,13 @@ import tools.jackson.databind.node.ObjectNode;
 final class ClusterContents {
     /// A longer payload is replaced by its digest.
     private static final int PAYLOAD_CHARS_MAX = 200;
+    private static final List<String> INTERNAL_STREAMS = List.of(
+            "$SM_amqp_topology",
+            "$SM_mqtt_backlog",
+            "$SM_mqtt_packets",
+            "$SM_mqtt_retained",
+            "$SM_mqtt_sessions",
+            "$SM_mqtt_subscriptions");
 
     private final ClusterClient client;
     private final SortedMap<String, JsonNode> items = new TreeMap<>();
@@ -76,8 +83,20 @@ final class ClusterContents {
         }
     }
 
+    /// The internal streams are not listed, but can be read by name.
+    private List<JsonNode> streams() throws InterruptedException {
+        List<JsonNode> streams = new ArrayList<>();
+        client.call("$JS.API.STREAM.LIST", Map.of()).get("streams").forEach(streams::add);
+        streams.removeIf(stream ->
+                INTERNAL_STREAMS.contains(stream.get("config").get("name").asString()));
+        for (String name : INTERNAL_STREAMS) {
+            client.findStream(name).ifPresent(streams::add);
+        }
+        return streams;
+    }
+
     private void readStreams() throws InterruptedException {
-        for (JsonNode stream : client.call("$JS.API.STREAM.LIST", Map.of()).get("streams")) {
+        for (JsonNode stream : streams()) {
             String name = stream.get("config").get("name").asString();
             // These change at the start: schedules fire, and connected sessions become disconnected.
             if (name.startsWith(ScheduleSample.DUE_STREAM_PREFIX) || name.equals("$SM_mqtt_sessions")) {

@@ -153,7 +153,7 @@ class ExchangesTest {
                 .isTrue();
         assertThat(traffic(exchanges.graph("routes", ""), "").returned()).isEqualTo(1);
         assertThat(exchanges
-                        .send(ExchangeMessage.of("routes", "", "large", Map.of("text", "x".repeat(100_000))))
+                        .send(ExchangeMessage.of("routes", "", "large", Map.of("text", "x".repeat(200_000))))
                         .failures())
                 .singleElement()
                 .asString()

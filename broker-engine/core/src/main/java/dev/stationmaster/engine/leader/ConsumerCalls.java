@@ -270,6 +270,9 @@ final class ConsumerCalls {
             ConsumerDelivery desk = stream.consumer(wanted.name());
             if (error == null && desk != null) {
                 answerCreated(desk, message);
+                if (desk instanceof PushDelivery) {
+                    desk.deliver();
+                }
             } else {
                 answers.refuse(
                         message.reply(), "consumer_create", error == null ? JetStreamErrors.CONSUMER_NOT_FOUND : error);

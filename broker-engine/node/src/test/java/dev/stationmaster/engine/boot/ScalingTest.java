@@ -77,7 +77,9 @@ class ScalingTest {
             assertThat(JSON.readValue(reply, ScaleReply.class).error()).contains("Only root");
         }
 
-        createStream("$SM_records", 1);
+        try (Connection internal = cluster.connectInternal(1)) {
+            createStream(internal, "$SM_records", 1);
+        }
         scale(3, false);
         eventually().until(() -> root.getServerInfo().getConnectURLs().size() == 3);
         eventually()
@@ -203,9 +205,13 @@ class ScalingTest {
     }
 
     private void createStream(String name, int replicas) {
+        createStream(root, name, replicas);
+    }
+
+    private void createStream(Connection creator, String name, int replicas) {
         StreamConfiguration config =
                 StreamConfiguration.builder().name(name).replicas(replicas).build();
-        eventually().until(() -> root.jetStreamManagement().addStream(config) != null);
+        eventually().until(() -> creator.jetStreamManagement().addStream(config) != null);
         published.put(name, 0);
         publishToAll(root);
     }

@@ -30,6 +30,7 @@ import java.util.function.Consumer;
 /// A cluster of three nodes in this process, without metadata, for tests with unmodified clients.
 final class ThreeBrokers implements AutoCloseable {
     /// Accepts every client, as the user that it names.
+    private static final String INTERNAL_USER = "internal";
     private static final Authenticator ANY_USER = new Authenticator() {
         @Override
         public boolean required() {
@@ -38,7 +39,8 @@ final class ThreeBrokers implements AutoCloseable {
 
         @Override
         public void authenticate(Credentials credentials, Consumer<Verdict> done) {
-            done.accept(new Verdict.Granted(credentials.user(), Permissions.ALL, false));
+            done.accept(new Verdict.Granted(
+                    credentials.user(), Permissions.ALL, credentials.user().equals(INTERNAL_USER)));
         }
     };
 
@@ -169,9 +171,18 @@ final class ThreeBrokers implements AutoCloseable {
     }
 
     Connection connectAsRoot(int node) throws Exception {
+        return connectAs("root", node);
+    }
+
+    /// With the rights of the broker's own parts.
+    Connection connectInternal(int node) throws Exception {
+        return connectAs(INTERNAL_USER, node);
+    }
+
+    private Connection connectAs(String user, int node) throws Exception {
         return Nats.connect(Options.builder()
                 .server("nats://127.0.0.1:" + members.get(node - 1).clientPort())
-                .userInfo("root", "root")
+                .userInfo(user, user)
                 .connectionTimeout(Duration.ofMinutes(1))
                 .build());
     }
