@@ -52,8 +52,8 @@ promise("sdk 1", async (t) => {
 });
 
 promise("sdk 3", async (t) => {
-  for (const user of ["root", "root$1"]) await connected(t, { ...GO(), user });
-  await refused(t, { ...GO(), user: "Root$1" });
+  for (const user of ["root", "root$1", "Root$1"]) await connected(t, { ...GO(), user });
+  await refused(t, { ...GO(), user: "root$2" });
 });
 
 promise("sdk 4", async (t) => {

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// Who may connect to a node of a cluster. Clients show user and password; where a connection token is set they may
 /// show that instead, and name any user. The product's own connections always use their user and password.
 ///
-/// SDKs send `user` as `name$<account>`, account 1 being ours, and their CONNECT name as `<id>::<name>`. A name that
-/// does not exist as typed is looked up in lower case. Only users of type `root` and `application` may connect.
+/// SDKs send `user` as `name$<account>`, account 1 being ours, and their CONNECT name as `<uuid>::<name>`; that
+/// second name must be a user too. A name that does not exist as typed is looked up in lower case. Only users of type
+/// `root` and `application` may connect.
 /// Management users connect with a [FeedTicket], for the feed only. Every refusal looks the same to the client.
 public final class ClusterAccess implements Authenticator {
     private static final String ACCOUNT = "$1";
@@ -121,6 +122,13 @@ public final class ClusterAccess implements Authenticator {
             done.accept(deniedUser(shown.user(), user));
             return;
         }
+        if (shown.hasSdkName() && !isNamedUserAllowed(shown.name())) {
+            done.accept(new Verdict.Denied(
+                    "connection name '" + shown.name() + "' does not identify a user that is allowed to connect",
+                    LoginFailure.UNKNOWN_USER,
+                    ""));
+            return;
+        }
         passwords.check(
                 new PasswordCheck.Caller(shown.address(), user.name()),
                 user.passwordHash(),
@@ -170,6 +178,11 @@ public final class ClusterAccess implements Authenticator {
 
     private Verdict granted(UserRef user) {
         return new Verdict.Granted(user, roles.apply(user));
+    }
+
+    private boolean isNamedUserAllowed(String name) {
+        UserRef user = find(nameBehindSeparator(name));
+        return user != null && mayConnect(user);
     }
 
     /// Lower-cased; `""` when there is more than one separator.

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.auth;
 
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// @param name CONNECT's `name`; SDKs of Memphis say their user in it, after `::`
 /// @param address the other end of the socket, whatever a client says of itself
 public record Credentials(String user, String password, String token, String name, Proof proof, String address) {
+    private static final Pattern SDK_NAME =
+            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}::.*", Pattern.DOTALL);
 
     /// A key and what was signed with it.
     ///
@@ -40,6 +43,11 @@ public record Credentials(String user, String password, String token, String nam
     /// Whether the client has shown no credentials at all.
     public boolean isEmpty() {
         return Stream.of(user, password, token, proof.nkey(), proof.jwt()).allMatch(String::isEmpty);
+    }
+
+    /// Whether the connection is named as the Memphis SDKs name theirs, and the gateway those of its HTTP clients.
+    public boolean hasSdkName() {
+        return SDK_NAME.matcher(name).matches();
     }
 
     public static boolean isLoopback(@Nullable SocketAddress peer) {

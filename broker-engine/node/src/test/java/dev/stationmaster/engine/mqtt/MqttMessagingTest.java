@@ -26,7 +26,6 @@ import io.netty.handler.codec.mqtt.MqttQoS;
 import io.netty.handler.codec.mqtt.MqttSubscriptionOption;
 import io.netty.handler.codec.mqtt.MqttSubscriptionOption.RetainedHandlingPolicy;
 import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -430,12 +429,13 @@ class MqttMessagingTest extends MqttClusterSupport {
     }
 
     @Test
-    void version3IsRefusedByReturnCodeOrByClosing() throws Exception {
+    void version3IsRefusedByReturnCodeAndItsForbiddenPublishIsDropped() throws Exception {
         MqttTestClient client = connect(v3("").username("writer"));
         assertThat(client.subscribe("guarded/#", 1)).isEqualTo(0x80);
         client.send(message("other", "x", 1).messageId(1).build());
 
-        assertThatThrownBy(() -> client.next(MqttMessageType.PUBACK)).isInstanceOf(EOFException.class);
+        client.next(MqttMessageType.PUBACK);
+        assertThat(client.subscribe("guarded/#", 1)).as("still connected").isEqualTo(0x80);
     }
 
     @Test
