@@ -105,7 +105,7 @@ class TemporaryClusterTest {
         assertThat(run.waitFor()).as("%s", lines).isEqualTo(7);
         assertThat(lines).hasSize(6).startsWith("[@" + definitions + "][--help][--][][a b]", "from stdin");
         assertThat(lines.get(2))
-                .matches("nats://root:\\w{24}@127\\.0\\.0\\.1:\\d+")
+                .matches("nats://root:[a-z]\\w{24}@127\\.0\\.0\\.1:\\d+")
                 .isEqualTo(lines.get(3));
         assertThat(lines.get(4)).isEqualTo("amqp= locale=C -XX:+UseG1GC -Xms512m");
         assertThat(Product.JSON.readTree(lines.get(5)).path("partitions")).hasSize(2);

@@ -34,13 +34,17 @@ record NatsLogin(Authenticator authenticator, Credentials shown, boolean isLocal
         return isLocalSocket && authenticator.localLogin() == setting && shown.isEmpty() && !shown.hasSdkName();
     }
 
-    /// The name in the client's identity, in which `::` marks an SDK. Other clients may call themselves
-    /// `Billing::Worker`.
+    /// The name in the client's identity, in which `::` before a user's name marks an SDK. Other clients may
+    /// call themselves `Billing::Worker`.
     String identityName(Verdict.Granted user) {
         String name = shown.name();
+        int separator = name.indexOf(SEPARATOR);
+        if (separator < 0) {
+            return name;
+        }
         boolean isSdk = user.known() == null
                 || shown.hasSdkName()
-                || name.substring(name.lastIndexOf(':') + 1).equalsIgnoreCase(user.user());
+                || authenticator.impersonate(name.substring(separator + SEPARATOR.length())) instanceof Verdict.Granted;
         return isSdk ? name : name.replaceAll(SEPARATOR + "+", ":");
     }
 }
