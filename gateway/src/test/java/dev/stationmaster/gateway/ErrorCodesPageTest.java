@@ -92,7 +92,9 @@ class ErrorCodesPageTest {
         List<Path> sources = new ArrayList<>();
         sources.add(Checkout.path("metadata/src/main/java/dev/stationmaster/metadata/MetadataException.java"));
         try (Stream<Path> files = Files.walk(Checkout.path("gateway/src/main/java"))) {
-            files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+            // RecoveryAdvice only recognizes the codes of a node, which failure-behavior.md lists.
+            files.filter(file -> file.toString().endsWith(".java") && !file.endsWith("RecoveryAdvice.java"))
+                    .forEach(sources::add);
         }
         Map<String, Set<String>> statuses = new TreeMap<>();
         Stream.of(StationError.values())
