@@ -114,8 +114,10 @@ class RestoreScenariosTest {
                         .inactiveThreshold(Duration.ofHours(1))
                         .ackWait(Duration.ofHours(1))
                         .build());
-        BackupScene.next(cluster.nats(), "CLICKS", "report").ackSync(TIMEOUT);
+        var first = BackupScene.next(cluster.nats(), "CLICKS", "report");
         BackupScene.next(cluster.nats(), "CLICKS", "report");
+        // The confirmed acknowledgement also records the second delivery.
+        first.ackSync(TIMEOUT);
         Path file = cluster.backUp("stream:CLICKS");
         streams.deleteStream("CLICKS");
 
