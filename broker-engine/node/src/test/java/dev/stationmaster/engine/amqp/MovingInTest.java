@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -165,11 +166,11 @@ class MovingInTest {
                         .endsWith("-ERR 'Authorization Violation'\r\n");
             }
         }
-        StringBuffer received = new StringBuffer();
+        List<CharSequence> received = new CopyOnWriteArrayList<>();
         WebSocket.Listener page = new WebSocket.Listener() {
             @Override
             public CompletionStage<?> onBinary(WebSocket socket, ByteBuffer data, boolean last) {
-                received.append(StandardCharsets.UTF_8.decode(data));
+                received.add(StandardCharsets.UTF_8.decode(data));
                 return WebSocket.Listener.super.onBinary(socket, data, last);
             }
         };
@@ -182,7 +183,7 @@ class MovingInTest {
                     .join();
             socket.sendBinary(ByteBuffer.wrap(Clients.bytes("CONNECT {}\r\n")), true)
                     .join();
-            await().atMost(TIMEOUT).until(() -> received.toString().contains("-ERR 'Authorization Violation'"));
+            await().atMost(TIMEOUT).until(() -> String.join("", received).contains("-ERR 'Authorization Violation'"));
             socket.abort();
         }
     }
