@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -28,6 +30,8 @@ public final class ResultLog implements TestExecutionListener {
 
     /// @param kind `test`, `class` for a top-level class, or `container` for what lies between them
     /// @param status `passed`, `failed` or `skipped`
+    private static final int CALLERS_MAX = 10;
+
     private record Line(String kind, String className, String name, String status, String reason, double seconds) {}
 
     @Override
@@ -52,10 +56,19 @@ public final class ResultLog implements TestExecutionListener {
             case ABORTED -> "skipped";
             case FAILED -> "failed";
         };
-        String reason = result.getThrowable()
-                .map(cause -> cause.getMessage() == null ? cause.toString() : cause.getMessage())
-                .orElse("");
+        String reason = result.getThrowable().map(ResultLog::describe).orElse("");
         append(test, status, reason, (System.nanoTime() - startNanos.remove(test)) / 1e9);
+    }
+
+    /// Awaitility rethrows the uncaught exceptions of other threads, which only the callers identify.
+    private static String describe(Throwable cause) {
+        String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+        return cause instanceof IllegalStateException
+                ? Arrays.stream(cause.getStackTrace())
+                        .limit(CALLERS_MAX)
+                        .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                        .collect(Collectors.joining(" < ", text + " (at ", ")"))
+                : text;
     }
 
     private synchronized void append(TestIdentifier test, String status, String reason, double seconds) {

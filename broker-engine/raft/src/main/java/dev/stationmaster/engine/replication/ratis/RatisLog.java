@@ -126,6 +126,10 @@ final class RatisLog implements ReplicatedLog {
         stateMachine.replica().onActivity();
     }
 
+    RaftServer.Division division() {
+        return division;
+    }
+
     LogPurge purge() {
         return purge;
     }

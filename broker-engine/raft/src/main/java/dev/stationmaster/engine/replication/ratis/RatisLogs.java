@@ -142,6 +142,7 @@ public final class RatisLogs implements ReplicatedLogs {
             this.server = RaftServer.newBuilder()
                     .setServerId(names.peer(config.node()).getId())
                     .setStateMachineRegistry(this::stateMachine)
+                    .setThreadGroup(RaftThreads.GROUP)
                     .setProperties(properties)
                     .setParameters(parameters)
                     .build();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.testing.IntegrationTest;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,5 +26,27 @@ class ClosedLogStatusTest {
 
             assertThat(log.status().lastIndex()).isGreaterThanOrEqualTo(committed);
         }
+    }
+
+    @Test
+    void aThreadOfRatisThatOutlivesItsLogReportsOnlyOtherFailures(@TempDir Path directory) throws Exception {
+        List<String> uncaught = new CopyOnWriteArrayList<>();
+        Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
+        try (ThreeLogs logs = new ThreeLogs()) {
+            logs.start(directory);
+            RatisLog log = (RatisLog) logs.log(logs.awaitLeader());
+            log.closeBroken("the disk is full");
+            Thread.setDefaultUncaughtExceptionHandler((thread, _) -> uncaught.add(thread.getName()));
+
+            Thread.Builder threads = Thread.ofPlatform().group(log.division().getThreadGroup());
+            threads.name("late")
+                    .start(log.division().getRaftLog()::getNextIndex)
+                    .join();
+            threads.name("faulty").start(List.of()::getFirst).join();
+        } finally {
+            Thread.setDefaultUncaughtExceptionHandler(before);
+        }
+
+        assertThat(uncaught).contains("faulty").doesNotContain("late");
     }
 }
