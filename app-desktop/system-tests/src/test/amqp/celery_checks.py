@@ -1,4 +1,4 @@
-"""Runs Celery's producer and a real worker against a broker: celery_checks.py URL defaults|quorum|priorities"""
+"""Runs Celery's producer and a real worker against a broker: celery_checks.py URL defaults|quorum|priorities|crashes"""
 
 import contextlib
 import itertools
@@ -20,6 +20,7 @@ QUEUE = os.environ["CHECK_QUEUE"]
 CONFIRMS = {"confirm_publish": True}
 SETTINGS = {
     "defaults": {},
+    "crashes": {},
     "quorum": {
         "broker_transport_options": CONFIRMS,
         # Only with a topic exchange does Celery let the broker delay tasks.
@@ -68,7 +69,7 @@ def worker():
     command = [sys.executable, "-B", "-m", "celery", "-A", "celery_checks", "worker", "--concurrency=1", f"--hostname={QUEUE}@test"]
     with subprocess.Popen(command, cwd=os.path.dirname(os.path.abspath(__file__))) as process:
         try:
-            yield
+            yield process
         finally:
             process.terminate()
 
@@ -105,6 +106,23 @@ def quorum():
         check_countdown_and_retry()
 
 
+def crashes():
+    """Prints a line whenever the worker has run a task. The caller restarts the broker and answers with a line."""
+    with worker() as process:
+        while True:
+            # A new producer, since only the worker's recovery is checked.
+            with Celery(broker=os.environ["CHECK_URL"], backend="rpc://") as producer:
+                name = f"{QUEUE}@test"
+                deadline = time.monotonic() + TIMEOUT
+                while not producer.control.ping([name], timeout=1):
+                    expect("exit code of the worker", process.poll(), None)
+                    expect("the worker responds in time", time.monotonic() < deadline, True)
+                expect("result", producer.send_task("add", (2, 3), queue=QUEUE).get(TIMEOUT), 5)
+            print("worker is ready", flush=True)
+            if not sys.stdin.readline():
+                return
+
+
 def priorities():
     results = [position.apply_async(priority=priority) for priority in (1, 9, 0, 5, 9, 3)]
     with worker():
@@ -112,4 +130,4 @@ def priorities():
 
 
 if __name__ == "__main__":
-    {"defaults": defaults, "quorum": quorum, "priorities": priorities}[sys.argv[2]]()
+    {"defaults": defaults, "quorum": quorum, "priorities": priorities, "crashes": crashes}[sys.argv[2]]()

@@ -131,8 +131,12 @@ const closes = (pattern, station) => {
 };
 const matches = (patterns, name) => patterns.some(pattern => !isTopic(pattern) && new RegExp(`^${pattern.replaceAll('.', '\\.').replace(/\*+/g, '.*')}$`, 'i').test(name.replace(/^stream:/, '')));
 export const manages = () => role === null;
-export const mayWrite = station => manages() || (matches(role.allowWrite, station) && !matches(role.denyWrite, station)
-  && !role.denyWrite.some(pattern => closes(pattern, station)));
+/** @param {string} station */
+const deniesWrite = station => matches(role.denyWrite, station) || role.denyWrite.some(pattern => closes(pattern, station));
+export const mayWrite = station => manages() || (matches(role.allowWrite, station) && !deniesWrite(station));
+/** @param {string} station */
+export const mayPublish = station => manages()
+  || (matches(role.allowWrite.map(pattern => pattern.replace(/^publish:/, '')), station) && !deniesWrite(station));
 export const writesSome = () => manages() || (role.allowWrite.length > 0 && !role.denyWrite.includes('*'));
 
 export const live = async () => result(await send('GET', '/live.json'));

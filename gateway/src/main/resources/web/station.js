@@ -1,7 +1,7 @@
 // One station: its map, its lag over time, its newest messages.
 import { html, nothing } from './lit-html.js';
 import { groupAddress, messageAddress } from './addresses.js';
-import { ROOT, Refused, get, mayWrite, now, part } from './api.js';
+import { ROOT, Refused, get, mayPublish, now, part } from './api.js';
 import { lagChart } from './chart.js';
 import { count, time } from './figures.js';
 import { stationMap } from './map.js';
@@ -65,7 +65,7 @@ function view(figures, place, width) {
   const [title, say] = sentences(figures);
   const isNarrow = width < 660;
   const lines = groups.map((group, at) => ({ name: group.name, tone: groupColour(at), lag: `${missing.length > 0 ? '≥\u00a0' : ''}${count(group.lag)}` }));
-  return html`${head(title, say, mayWrite(settings.name) ? html`<button class="btn main" @click=${() => sendMessage(figures)}>${t.station.send}</button>` : nothing,
+  return html`${head(title, say, mayPublish(settings.name) ? html`<button class="btn main" @click=${() => sendMessage(figures)}>${t.station.send}</button>` : nothing,
     html`<a class="crumb" href="${ROOT}/stations">${t.places.stations}</a>`)}
     ${missingBanner(missing)}
     ${deadLetters ? html`<ul class="card wants"><li>${mark('bad')}<span><b>${t.station.deadLetters(deadLetters)}</b></span>

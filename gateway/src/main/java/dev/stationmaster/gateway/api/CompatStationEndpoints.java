@@ -14,6 +14,7 @@ import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.gateway.endpoint.Parameter;
 import dev.stationmaster.gateway.endpoint.Permission.ChangeDeadLetters;
 import dev.stationmaster.gateway.endpoint.Permission.ConfigureStations;
+import dev.stationmaster.gateway.endpoint.Permission.Publish;
 import dev.stationmaster.gateway.endpoint.Permission.Read;
 import dev.stationmaster.gateway.endpoint.Permission.ReadDeadLetters;
 import dev.stationmaster.gateway.endpoint.Permission.ReadMessage;
@@ -163,7 +164,7 @@ public final class CompatStationEndpoints {
 
     public static final ApiEndpoint<RequestForms.ProduceMessage, AnswerForms.Done> PRODUCE = ApiEndpoint.post(
                     "/api/stations/produce",
-                    new Write(body("station_name")),
+                    new Publish(body("station_name")),
                     AuditEvent.ofStation(
                             "message-produce", "Produced messages to station {station_name}", "station_name"))
             .summary("Produce up to 1,000 copies of a message to a station")

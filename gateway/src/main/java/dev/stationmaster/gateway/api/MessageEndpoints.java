@@ -9,6 +9,7 @@ import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.gateway.endpoint.Parameter;
+import dev.stationmaster.gateway.endpoint.Permission.Publish;
 import dev.stationmaster.gateway.endpoint.Permission.Read;
 import dev.stationmaster.gateway.endpoint.Permission.Write;
 
@@ -74,7 +75,7 @@ public final class MessageEndpoints {
 
     public static final ApiEndpoint<ProduceRequest, ProduceRequest.Produced> PRODUCE = ApiEndpoint.post(
                     "/api/console/stations/{name}/messages",
-                    new Write(path("name")),
+                    new Publish(path("name")),
                     AuditEvent.ofStation("message-produce", "Produced a message to station {name}", "name")
                             .unless("repeated"))
             .summary("Produce a message to a station or a NATS stream")

@@ -7,6 +7,7 @@ import static dev.stationmaster.gateway.endpoint.RequestField.path;
 import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.Role;
+import dev.stationmaster.gateway.contract.UserImpact;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
@@ -44,6 +45,19 @@ public final class UserEndpoints {
             .summary("Delete a user and return the connections that were closed")
             .returns(UsersView.Row.class)
             .errors(404, 406);
+
+    public static final ApiEndpoint<Void, UserImpact> PREVIEW_DELETE = ApiEndpoint.get(
+                    "/api/console/users/{name}/impact", MANAGE)
+            .summary("List the AMQP routes, schedules and MQTT sessions that stop if the user is deleted")
+            .returns(UserImpact.class)
+            .errors(404);
+
+    public static final ApiEndpoint<Role, UserImpact> PREVIEW_ROLE = ApiEndpoint.post(
+                    "/api/console/users/{name}/role/impact", MANAGE, AuditEvent.NONE)
+            .summary("List the AMQP routes and MQTT sessions that stop if the user gets this role")
+            .accepts(Role.class)
+            .returns(UserImpact.class)
+            .errors(400, 404, 406);
 
     public static final ApiEndpoint<Role, DoneView> SET_ROLE = ApiEndpoint.post(
                     "/api/console/users/{name}/role",

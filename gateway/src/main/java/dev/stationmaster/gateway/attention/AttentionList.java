@@ -188,7 +188,7 @@ public final class AttentionList {
                 unchecked.add(check.name());
             }
         }
-        return new AttentionView(items, Map.of(), unchecked);
+        return new AttentionView(items, Map.of(), unchecked.stream().distinct().toList());
     }
 
     private static Item completed(Item item, AttentionCheck check, Rights rights) {

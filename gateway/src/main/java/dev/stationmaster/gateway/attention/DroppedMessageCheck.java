@@ -4,42 +4,23 @@ import dev.stationmaster.engine.contract.ExchangeGraph;
 import dev.stationmaster.engine.contract.ExchangeRequests;
 import dev.stationmaster.engine.contract.ExchangeRequests.Drop;
 import dev.stationmaster.engine.contract.ExchangeRequests.Drops;
-import dev.stationmaster.gateway.Json;
-import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.OptionalRequests;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.watch.Picture;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 
 /// Finds the AMQP exchanges that drop messages because no queue matches. Their publishers are not notified.
 public final class DroppedMessageCheck implements AttentionCheck {
-    private static final Duration TIMEOUT = Duration.ofMillis(1500);
-
     private final Cached<Optional<Drops>> drops;
 
     public DroppedMessageCheck(BrokerLink link) {
-        this.drops = new Cached<>(() -> read(link));
-    }
-
-    /// Empty if no node responds, or one of an earlier release.
-    private static Optional<Drops> read(BrokerLink link) {
-        try {
-            JsonNode reply =
-                    Json.mapper().readTree(link.request(ExchangeRequests.DROPS, Json.bytes(Map.of()), TIMEOUT));
-            return reply.has("exchanges")
-                    ? Optional.of(Json.mapper().treeToValue(reply, Drops.class))
-                    : Optional.empty();
-        } catch (BrokerException | JacksonException _) {
-            return Optional.empty();
-        }
+        this.drops = new Cached<>(() -> new OptionalRequests(link).send(ExchangeRequests.DROPS, Map.of(), Drops.class));
     }
 
     @Override

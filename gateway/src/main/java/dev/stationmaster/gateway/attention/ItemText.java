@@ -3,13 +3,13 @@ package dev.stationmaster.gateway.attention;
 import java.util.Locale;
 
 /// Parts of the texts of items.
-final class ItemText {
+public final class ItemText {
     private static final int CODE_POINTS_MAX = 160;
 
     private ItemText() {}
 
     /// `1 message`, `1,200 messages`.
-    static String count(long count, String noun) {
+    public static String count(long count, String noun) {
         return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 

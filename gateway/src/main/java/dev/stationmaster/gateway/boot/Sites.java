@@ -18,6 +18,7 @@ import dev.stationmaster.gateway.attention.QuorumCheck;
 import dev.stationmaster.gateway.attention.RefusedClientCheck;
 import dev.stationmaster.gateway.attention.RejectionCheck;
 import dev.stationmaster.gateway.attention.ReplicaCheck;
+import dev.stationmaster.gateway.attention.StoppedRouteCheck;
 import dev.stationmaster.gateway.audit.AuditTrail;
 import dev.stationmaster.gateway.auth.AdminTokens;
 import dev.stationmaster.gateway.auth.KnownUsers;
@@ -140,6 +141,7 @@ import dev.stationmaster.gateway.topic.TopicsQuery;
 import dev.stationmaster.gateway.undo.Undos;
 import dev.stationmaster.gateway.user.SignUp;
 import dev.stationmaster.gateway.user.UserAdmin;
+import dev.stationmaster.gateway.user.UserImpactQuery;
 import dev.stationmaster.gateway.user.UserNews;
 import dev.stationmaster.gateway.user.UsersQuery;
 import dev.stationmaster.gateway.watch.ClusterReply;
@@ -261,7 +263,10 @@ final class Sites {
         onProblemList.accept(problems);
         return new ManagementSite(login, new Authorizer(metadata, undos, stationSchemas), config.webPages(), audit)
                 .with(users::addTo)
-                .with(new UserRoutes(new UsersQuery(userAdmin, connz), userAdmin)::addTo)
+                .with(new UserRoutes(
+                        new UsersQuery(userAdmin, connz),
+                        userAdmin,
+                        new UserImpactQuery(userAdmin, stations, watch::look))::addTo)
                 .with(connectionRoutes(connz)::addTo)
                 .with(new MqttSessionRoutes(new MqttSessionAdmin(brokers.internal(), watch::look))::addTo)
                 .with(closedConnectionRoutes(connz)::addTo)
@@ -333,6 +338,7 @@ final class Sites {
                 new GroupCheck(rights -> groups.view(Optional.empty(), GroupsQuery.LIMIT_MAX, rights)),
                 new RejectionCheck(brokers.internal()),
                 new DroppedMessageCheck(brokers.internal()),
+                new StoppedRouteCheck(brokers.internal()),
                 new RefusedClientCheck(
                         () -> closed.list(ClosedConnectionsView.Outcome.REFUSED, "", Integer.MAX_VALUE), clock),
                 new DeadLetterCheck(deadLetters::counts, metadata.deadLetters(), clock),

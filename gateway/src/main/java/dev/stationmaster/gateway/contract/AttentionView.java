@@ -48,6 +48,9 @@ public record AttentionView(
     /// An AMQP exchange dropped `count` messages that matched no queue, the latest within the last hour.
     public static final String DROPPED_MESSAGES = "dropped-messages";
 
+    /// `count` AMQP routes of a queue pass no messages, because their users were deleted or lost the right.
+    public static final String STOPPED_ROUTE = "stopped-route";
+
     /// A group with a lag of `count` makes no progress.
     public static final String STUCK_GROUP = "stuck-group";
 

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.contract;
 
+import dev.stationmaster.metadata.NamePatterns;
 import dev.stationmaster.metadata.TopicRules;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -40,7 +41,9 @@ public record Rights(String user, UserKind kind, @Nullable Role role) {
 
     /// The parameters are those of [#mayReadTopic].
     public boolean mayWriteTopic(String station, String topic) {
-        return role == null || topics(role.allowWrite(), role.denyWrite()).test(station, topic);
+        return role == null
+                || topics(NamePatterns.toPublish(role.allowWrite()), role.denyWrite())
+                        .test(station, topic);
     }
 
     private BiPredicate<String, String> topics(List<String> allow, List<String> deny) {
@@ -70,6 +73,11 @@ public record Rights(String user, UserKind kind, @Nullable Role role) {
 
     public boolean mayWrite(String name) {
         return role == null || role.mayWrite(user, name);
+    }
+
+    /// True for who may write, and for who may only publish.
+    public boolean mayPublish(String name) {
+        return role == null || role.mayPublish(user, name);
     }
 
     public boolean readsAll() {

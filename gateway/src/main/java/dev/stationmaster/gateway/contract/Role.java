@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A pattern with `/`, `+`, `#` or `%`, or the prefix `topic:`, names topics instead: it is an MQTT filter in which
 /// `%u` is the user's name and `%c` the client ID. Denying a topic also denies its stations as a whole.
+///
+/// In `allowWrite`, a pattern of names with the prefix `publish:` allows publishing, but not creating, changing or
+/// deleting.
 public record Role(List<String> allowRead, List<String> allowWrite, List<String> denyRead, List<String> denyWrite) {
     public static final Role NOTHING = new Role(List.of(), List.of(), List.of(), List.of());
 
@@ -55,6 +58,11 @@ public record Role(List<String> allowRead, List<String> allowWrite, List<String>
 
     boolean mayWrite(String user, String name) {
         return !StationsReply.isInternal(name) && (writesAll() || allows(allowWrite, denyWrite, user, name));
+    }
+
+    boolean mayPublish(String user, String name) {
+        return !StationsReply.isInternal(name)
+                && (writesAll() || allows(NamePatterns.toPublish(allowWrite), denyWrite, user, name));
     }
 
     public boolean readsAll() {

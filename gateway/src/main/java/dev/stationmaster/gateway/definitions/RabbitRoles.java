@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /// Derives roles that allow no more than RabbitMQ's permissions do. Confined to one thread.
 ///
-/// The right to write includes declaring and deleting, so it needs both `write` and `configure`. Where an expression
-/// has no safe pattern, the role lists the names of the export that it matches.
+/// The right to write includes declaring and deleting, so it needs both `write` and `configure`; `write` alone allows
+/// publishing. Where an expression has no safe pattern, the role lists the names of the export that it matches.
 final class RabbitRoles {
     private static final List<String> BUILT_IN_EXCHANGES =
             List.of("amq.direct", "amq.fanout", "amq.headers", "amq.match", "amq.topic");
@@ -60,6 +60,21 @@ final class RabbitRoles {
         Lists() {
             this(new ArrayList<>(), new ArrayList<>());
         }
+
+        boolean hasRoom(String right, List<String> patterns) {
+            return allowed.size() + missing(right, patterns).size() <= UserAdmin.PATTERNS_MAX;
+        }
+
+        void allow(String right, List<String> patterns) {
+            allowed.addAll(missing(right, patterns));
+        }
+
+        private List<String> missing(String right, List<String> patterns) {
+            return patterns.stream()
+                    .filter(pattern -> !NamePatterns.matchAny(allowed, pattern))
+                    .map(pattern -> right.equals("write") ? NamePatterns.PUBLISH_ONLY + pattern : pattern)
+                    .toList();
+        }
     }
 
     /// @param prefixSource such as [AmqpAdmin#rolePrefix]
@@ -79,6 +94,9 @@ final class RabbitRoles {
         Lists write = new Lists();
         for (RabbitEntry permission : permissions) {
             grant(permission, "read", hasOtherVhosts, read).ifPresent(omissions::add);
+            grant(permission, "configure", hasOtherVhosts, write)
+                    .filter(_ -> !permission.text("configure").equals(permission.text("write")))
+                    .ifPresent(omissions::add);
             grant(permission, "write", hasOtherVhosts, write).ifPresent(omissions::add);
         }
         for (RabbitEntry permission : entriesOf("topic_permissions", user)) {
@@ -98,10 +116,12 @@ final class RabbitRoles {
     private Optional<Omission> grant(RabbitEntry permission, String right, boolean hasOtherVhosts, Lists lists) {
         Scope scope = scopeOf(permission);
         String regex = permission.text(right);
-        String limit = right.equals("write") ? permission.text("configure") : regex;
+        String limit = right.equals("configure") ? permission.text("write") : regex;
         Optional<List<String>> translated = PermissionRegex.toPatterns(regex);
-        Set<Resource> permitted = scope.matching(regex);
-        permitted.retainAll(scope.matching(limit));
+        Set<Resource> permitted = usable(scope, right, regex);
+        if (!limit.equals(regex)) {
+            permitted.retainAll(scope.matching(limit));
+        }
         List<String> forbidden = scope.resources().stream()
                 .filter(resource -> !permitted.contains(resource))
                 .map(Resource::inRoles)
@@ -127,9 +147,8 @@ final class RabbitRoles {
                 .map(Resource::inRoles)
                 .filter(name -> !name.contains("*") && !scope.leaks(name))
                 .forEach(name -> addIfSafe(name, forbidden, withNames));
-        List<String> granted =
-                lists.allowed().size() + withNames.size() <= UserAdmin.PATTERNS_MAX ? withNames : patterns;
-        lists.allowed().addAll(granted);
+        List<String> granted = lists.hasRoom(right, withNames) ? withNames : patterns;
+        lists.allow(right, granted);
         if (granted.stream().anyMatch(scope::leaks)) {
             lists.denied().add(scope.names().reserved() + "*");
         }
@@ -138,7 +157,9 @@ final class RabbitRoles {
                 .filter(resource -> !NamePatterns.matchAny(granted, resource.inRoles()))
                 .map(resource -> resource.kind() + " " + resource.name())
                 .toList();
-        if (isExact && lost.isEmpty()) {
+        boolean missesNewQueues = reachesAllQueues(right, regex)
+                && !NamePatterns.matchAny(granted, scope.names().prefix() + "*");
+        if (isExact && lost.isEmpty() && !missesNewQueues) {
             return Optional.empty();
         }
         String user = permission.text("user");
@@ -164,25 +185,29 @@ final class RabbitRoles {
 
     private static String reason(String regex, String limit, boolean isExact, boolean leaks) {
         if (isExact) {
-            return "Publishing to the default exchange needs the right to write to the queue, and a role can name only valid station names.";
+            return "Publishing to the default exchange needs the right on each queue, and a role can name only valid station names.";
         }
         if (leaks) {
             return "As a pattern, " + regex + " would also match in every other virtual host.";
         }
         return limit.equals(regex) || isEverything(limit)
                 ? "No role pattern is equivalent to " + regex + "."
-                : "The right to write includes declaring and deleting, but write is \"" + regex
-                        + "\" and configure is \"" + limit + "\".";
+                : "The right to declare and delete includes publishing, but configure is \"" + regex
+                        + "\" and write is \"" + limit + "\".";
     }
 
     /// In RabbitMQ, who may write to `amq.default` may publish to every queue.
-    private static Set<Resource> usable(Scope scope, String right, String regex) {
-        Set<Resource> usable = scope.matching(regex);
-        if (right.equals("write")
+    private static boolean reachesAllQueues(String right, String regex) {
+        return right.equals("write")
                 && !regex.isEmpty()
                 && !RabbitRegex.filter(regex, List.of("amq.default"), name -> name)
                         .orElse(List.of())
-                        .isEmpty()) {
+                        .isEmpty();
+    }
+
+    private static Set<Resource> usable(Scope scope, String right, String regex) {
+        Set<Resource> usable = scope.matching(regex);
+        if (reachesAllQueues(right, regex)) {
             scope.resources().stream()
                     .filter(resource -> resource.kind().equals("queue"))
                     .forEach(usable::add);

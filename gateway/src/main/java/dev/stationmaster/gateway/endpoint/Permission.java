@@ -29,6 +29,9 @@ public sealed interface Permission {
     /// @param names of stations or schemas
     record Write(RequestField names) implements Permission {}
 
+    /// Publish to the station, which a role may allow without the other changes of [Write].
+    record Publish(RequestField station) implements Permission {}
+
     /// Read permission on the stream of the bucket.
     record ReadBucket(BucketKind kind, RequestField name) implements Permission {}
 

@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
 import dev.stationmaster.gateway.user.UserAdmin;
+import dev.stationmaster.gateway.user.UserImpactQuery;
 import dev.stationmaster.gateway.user.UsersQuery;
 import dev.stationmaster.metadata.User;
 import java.util.Objects;
@@ -16,8 +17,10 @@ import java.util.Optional;
 public final class UserRoutes {
     private final UsersQuery users;
     private final UserAdmin admin;
+    private final UserImpactQuery impact;
 
-    public UserRoutes(UsersQuery users, UserAdmin admin) {
+    public UserRoutes(UsersQuery users, UserAdmin admin, UserImpactQuery impact) {
+        this.impact = impact;
         this.users = users;
         this.admin = admin;
     }
@@ -28,6 +31,8 @@ public final class UserRoutes {
         router.add(UserEndpoints.CREATE, this::add);
         router.add(UserEndpoints.GET, request -> users.one(request.pathValue("name")));
         router.add(UserEndpoints.DELETE, this::remove);
+        router.add(UserEndpoints.PREVIEW_DELETE, request -> impact.ofDeletion(request.pathValue("name")));
+        router.add(UserEndpoints.PREVIEW_ROLE, request -> impact.ofRole(request.pathValue("name"), request.body()));
         router.add(UserEndpoints.SET_ROLE, this::giveRole);
         router.add(UserEndpoints.DELETE_ROLE, this::liftRole);
         router.add(UserEndpoints.SET_PASSWORD, this::setPassword);

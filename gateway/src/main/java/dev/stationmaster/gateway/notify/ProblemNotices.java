@@ -85,7 +85,8 @@ final class ProblemNotices {
         String prefix = change.isExpected() ? "Marked as expected: " : change.hasEnded() ? "Cleared: " : "";
         NoticeKind kind = switch (problem.kind()) {
             case AttentionView.QUORUM_LOST -> NoticeKind.MAJORITY;
-            case AttentionView.DROPPED_MESSAGES, AttentionView.DENIED_PUBLISHES -> NoticeKind.UNREAD;
+            case AttentionView.DROPPED_MESSAGES, AttentionView.STOPPED_ROUTE, AttentionView.DENIED_PUBLISHES ->
+                NoticeKind.UNREAD;
             default -> NoticeKind.NODES;
         };
         return new Notice(

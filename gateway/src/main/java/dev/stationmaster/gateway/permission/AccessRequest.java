@@ -89,7 +89,12 @@ final class AccessRequest {
     }
 
     void requireWrite(String name) {
-        require(rights.mayWrite(name), "write to " + describe(name, Role::denyWrite));
+        requirePublish(name);
+        require(rights.mayWrite(name), "create, change or delete " + describe(name, Role::denyWrite));
+    }
+
+    void requirePublish(String name) {
+        require(rights.mayPublish(name), "write to " + describe(name, Role::denyWrite));
     }
 
     private String describe(String name, Function<Role, List<String>> denied) {

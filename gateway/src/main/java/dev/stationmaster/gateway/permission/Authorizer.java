@@ -46,6 +46,7 @@ public final class Authorizer {
                 access.names(stations).forEach(access::requireRead);
             case Permission.ReadIfNamed(RequestField station) -> checkReadIfNamed(access, access.value(station));
             case Permission.Write(RequestField names) -> access.names(names).forEach(access::requireWrite);
+            case Permission.Publish(RequestField station) -> access.requirePublish(access.value(station));
             case Permission.ReadBucket(var kind, RequestField name) ->
                 access.requireRead(kind.station(access.value(name)));
             case Permission.WriteBucket(var kind, RequestField name) ->

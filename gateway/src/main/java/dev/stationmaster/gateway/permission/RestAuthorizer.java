@@ -30,7 +30,7 @@ public final class RestAuthorizer {
         String station = request.pathValue("station");
         Optional<AccessRequest> known = users.find(user).map(found -> new AccessRequest(request, found.rights()));
         switch (required) {
-            case PRODUCE -> known.ifPresent(access -> access.requireWrite(station));
+            case PRODUCE -> known.ifPresent(access -> access.requirePublish(station));
             case CONSUME -> known.ifPresent(access -> access.requireRead(station));
             case TAIL -> new AccessRequest(request, surely(user)).requireRead(station);
         }

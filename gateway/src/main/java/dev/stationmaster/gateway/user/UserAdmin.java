@@ -5,6 +5,7 @@ import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.UserKind;
 import dev.stationmaster.gateway.contract.UserRequest;
+import dev.stationmaster.metadata.NamePatterns;
 import dev.stationmaster.metadata.PasswordHash;
 import dev.stationmaster.metadata.PasswordRule;
 import dev.stationmaster.metadata.Permissions;
@@ -18,6 +19,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -213,21 +215,24 @@ public final class UserAdmin {
         return STATIONS.matcher(pattern).matches();
     }
 
-    private static Permissions permissions(Role role) {
+    /// @throws Refusal if a pattern is invalid
+    static Permissions permissions(Role role) {
         for (List<String> patterns : List.of(role.allowRead(), role.allowWrite(), role.denyRead(), role.denyWrite())) {
             if (patterns.size() > PATTERNS_MAX) {
                 throw refused(
                         "A permission list of " + patterns.size() + " patterns exceeds the limit of " + PATTERNS_MAX);
             }
-            for (String pattern : patterns) {
-                checkPattern(pattern);
-            }
         }
+        Stream.of(role.allowRead(), NamePatterns.toPublish(role.allowWrite()), role.denyRead(), role.denyWrite())
+                .flatMap(List::stream)
+                .forEach(UserAdmin::checkPattern);
         return new Permissions(role.allowRead(), role.allowWrite(), role.denyRead(), role.denyWrite());
     }
 
     private static void checkPattern(String pattern) {
-        if (TopicPattern.isTopic(pattern)) {
+        if (pattern.startsWith(NamePatterns.PUBLISH_ONLY) && !TopicPattern.isTopic(pattern)) {
+            throw refused("Invalid pattern \"" + pattern + "\": publish: can only begin a pattern that allows writing");
+        } else if (TopicPattern.isTopic(pattern)) {
             TopicPattern.problem(pattern).ifPresent(problem -> {
                 throw refused("Invalid topic pattern \"" + pattern + "\": " + problem);
             });

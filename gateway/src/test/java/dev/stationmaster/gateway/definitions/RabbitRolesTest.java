@@ -64,13 +64,33 @@ class RabbitRolesTest {
     }
 
     @Test
-    void writingNeedsTheRightToConfigure() {
+    void writingWithoutTheRightToConfigureAllowsPublishing() {
         Role role = roleOf(List.of(permission("/", "^jobs", ".*", "")));
 
-        assertThat(role.allowWrite()).containsExactly("jobs*");
+        assertThat(role.allowWrite()).containsExactly("jobs*", "publish:*");
+        assertThat(role.denyWrite()).containsExactly("vhost.*");
+        assertThat(omissions).isEmpty();
+    }
+
+    @Test
+    void theDefaultExchangeReachesTheQueuesOfTheExport() {
+        Role role = roleOf(List.of(permission("/", "", "^amq\\.default$", "")));
+
+        assertThat(role.allowWrite())
+                .containsExactly("publish:amq.default", "publish:jobs", "publish:orders", "publish:orders-1f");
+        assertThat(omissions)
+                .singleElement()
+                .matches(omission -> omission.reason().contains("default exchange"));
+    }
+
+    @Test
+    void configuringWithoutTheRightToWriteIsReported() {
+        Role role = roleOf(List.of(permission("/", "^jobs$", "", "")));
+
+        assertThat(role.allowWrite()).isEmpty();
         assertThat(omissions).singleElement().satisfies(omission -> {
-            assertThat(omission.reason()).contains("configure is \"^jobs\"");
-            assertThat(omission.affected()).contains("queue orders").doesNotContain("queue jobs");
+            assertThat(omission.reason()).contains("configure is \"^jobs$\"");
+            assertThat(omission.affected()).containsExactly("queue jobs");
         });
     }
 

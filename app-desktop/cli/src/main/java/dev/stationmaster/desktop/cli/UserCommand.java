@@ -5,18 +5,23 @@ import dev.stationmaster.desktop.cluster.Credentials;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.RootPassword;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.api.UserEndpoints;
 import dev.stationmaster.gateway.contract.Role;
+import dev.stationmaster.gateway.contract.UserImpact;
 import dev.stationmaster.gateway.contract.UserKind;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
+import dev.stationmaster.metadata.NamePatterns;
 import dev.stationmaster.metadata.PasswordRule;
+import dev.stationmaster.metadata.TopicPattern;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,6 +52,14 @@ final class UserCommand extends CommandGroup {
         private List<String> write = new ArrayList<>();
 
         @Option(
+                names = "--publish",
+                split = ",",
+                paramLabel = "PATTERN",
+                description = "Allow publishing to these stations or exchanges, but not creating, changing or deleting"
+                        + " them. The role lists them as publish:PATTERN.")
+        private List<String> publish = new ArrayList<>();
+
+        @Option(
                 names = "--deny-read",
                 split = ",",
                 paramLabel = "PATTERN",
@@ -64,10 +77,13 @@ final class UserCommand extends CommandGroup {
         private boolean nothing;
 
         Optional<Role> role() {
-            Role role = new Role(read, write, denyRead, denyWrite);
+            Stream<String> publishOnly = publish.stream()
+                    .map(pattern -> TopicPattern.isTopic(pattern) ? pattern : NamePatterns.PUBLISH_ONLY + pattern);
+            Role role =
+                    new Role(read, Stream.concat(write.stream(), publishOnly).toList(), denyRead, denyWrite);
             if (nothing && !role.equals(Role.NOTHING)) {
                 throw ClusterException.wrongUsage(
-                        "--nothing cannot be combined with --read, --write, --deny-read or --deny-write");
+                        "--nothing cannot be combined with --read, --write, --publish, --deny-read or --deny-write");
             }
             return nothing || !role.equals(Role.NOTHING) ? Optional.of(role) : Optional.empty();
         }
@@ -176,18 +192,31 @@ final class UserCommand extends CommandGroup {
             @Parameters(paramLabel = "NAME", description = "User name.") String name,
             @Mixin RoleWords words,
             @Option(names = "--everything", description = "Remove the role, which gives the user full access.")
-                    boolean everything) {
+                    boolean everything,
+            @Option(
+                            names = "--dry-run",
+                            description = "List the routes and sessions that would stop, and change nothing.")
+                    boolean dryRun) {
         Role role = words.role().orElse(null);
         if (everything == (role != null)) {
             throw ClusterException.wrongUsage("Specify the permissions of " + name
                     + " with either --read and --write, --nothing or --everything");
         }
         try (ApiClient api = remote.connect()) {
+            if (dryRun) {
+                api.execute(UserEndpoints.GET.call(name));
+                UserImpact impact = role == null ? UserImpact.NONE : api.previewUserChange(name, Optional.of(role));
+                return say(
+                        remote,
+                        impact,
+                        impact.equals(UserImpact.NONE) ? List.of("No route or session would stop.") : impact.lines());
+            }
+            UserImpact impact = role == null ? UserImpact.NONE : impactOf(api, name, Optional.of(role));
             JsonNode reply = api.json(
                     role == null
                             ? UserEndpoints.DELETE_ROLE.call(name)
                             : UserEndpoints.SET_ROLE.call(name).body(role));
-            return say(remote, reply, List.of("Updated user " + name + " (" + may(role) + ")."));
+            return say(remote, reply, followedBy(List.of("Updated user " + name + " (" + may(role) + ")."), impact));
         }
     }
 
@@ -235,15 +264,21 @@ final class UserCommand extends CommandGroup {
             @Parameters(paramLabel = "NAME", description = "User name.") String name,
             @Option(names = "--yes", description = "Confirm the deletion.") boolean yes) {
         try (ApiClient api = remote.connect()) {
+            UserImpact impact = impactOf(api, name, Optional.empty());
             if (!yes) {
                 throw ClusterException.wrongUsage("User " + name + " has "
-                        + connections(api.send(UserEndpoints.GET.call(name))) + ". Add --yes to delete the user");
+                        + connections(api.send(UserEndpoints.GET.call(name))) + ". "
+                        + impact.lines().stream().map(line -> line + " ").collect(Collectors.joining())
+                        + "Add --yes to delete the user");
             }
             UsersView.Row user = api.send(UserEndpoints.DELETE.call(name));
             return say(
                     remote,
                     user,
-                    withConnections("Deleted user " + user.name() + " and closed " + connections(user) + ".", user));
+                    followedBy(
+                            withConnections(
+                                    "Deleted user " + user.name() + " and closed " + connections(user) + ".", user),
+                            impact));
         }
     }
 
@@ -269,6 +304,19 @@ final class UserCommand extends CommandGroup {
     private static int say(Remote remote, Object answer, List<String> text) {
         remote.report(answer, text);
         return 0;
+    }
+
+    /// A failed preview does not prevent the change, which reports its own errors. Earlier gateways have no preview.
+    private static UserImpact impactOf(ApiClient api, String name, Optional<Role> role) {
+        try {
+            return api.previewUserChange(name, role);
+        } catch (LinkException _) {
+            return UserImpact.UNKNOWN;
+        }
+    }
+
+    private static List<String> followedBy(List<String> lines, UserImpact impact) {
+        return Stream.concat(lines.stream(), impact.lines().stream()).toList();
     }
 
     private static List<String> withPassword(String summary, UserRequest.Done done) {

@@ -15,6 +15,8 @@ import dev.stationmaster.gateway.contract.ErrorView;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.QueueNamesView;
+import dev.stationmaster.gateway.contract.Role;
+import dev.stationmaster.gateway.contract.UserImpact;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.endpoint.ApiCall;
 import java.io.ByteArrayInputStream;
@@ -31,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -351,5 +354,13 @@ public final class ApiClient implements AutoCloseable {
             throw LinkException.refused(
                     "SM-ANSWER", "invalid response from the gateway: " + unreadable.getOriginalMessage());
         }
+    }
+
+    /// @param role empty for the user's deletion
+    public UserImpact previewUserChange(String user, Optional<Role> role) {
+        return send(
+                role.isPresent()
+                        ? UserEndpoints.PREVIEW_ROLE.call(user).body(role.get())
+                        : UserEndpoints.PREVIEW_DELETE.call(user));
     }
 }

@@ -54,6 +54,7 @@ import dev.stationmaster.gateway.contract.StreamChange;
 import dev.stationmaster.gateway.contract.StreamLimits;
 import dev.stationmaster.gateway.contract.TopicPublishRequest;
 import dev.stationmaster.gateway.contract.UndoneView;
+import dev.stationmaster.gateway.contract.UserImpact;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
 import java.nio.file.Path;
@@ -301,6 +302,9 @@ public interface ConsoleLink {
     UserRequest.Done setPassword(String user, UserRequest.Password wish);
 
     void removeUser(String user);
+
+    /// @param role empty for the user's deletion
+    UserImpact previewUserChange(String user, Optional<Role> role);
 
     void changeJob(long id, JobAction action);
 

@@ -67,6 +67,7 @@ import dev.stationmaster.gateway.contract.StreamChange;
 import dev.stationmaster.gateway.contract.StreamLimits;
 import dev.stationmaster.gateway.contract.TopicPublishRequest;
 import dev.stationmaster.gateway.contract.UndoneView;
+import dev.stationmaster.gateway.contract.UserImpact;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
 import java.nio.file.Path;
@@ -469,6 +470,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public UserRequest.Done setPassword(String user, UserRequest.Password wish) {
         return api.setPassword(user, wish);
+    }
+
+    @Override
+    public UserImpact previewUserChange(String user, Optional<Role> role) {
+        return api.previewUserChange(user, role);
     }
 
     @Override

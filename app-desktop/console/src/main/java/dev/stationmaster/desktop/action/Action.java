@@ -177,6 +177,7 @@ public enum Action {
             case OPEN, MESSAGES_EXPORT, OBJECT_DOWNLOAD -> true;
             case BUCKET_CREATE, OBJECT_STORE_CREATE -> rights.writesSome();
             case BUCKET_REMOVE -> on.isEmpty() ? rights.writesSome() : rights.mayWrite(on.getLast());
+            case MESSAGE_SEND -> on.isEmpty() ? rights.writesSome() : rights.mayPublish(on.getFirst());
             case KEY_CREATE, KEY_EDIT, KEY_DELETE, KEY_PURGE -> mayWrite(rights, BucketKind.KEY_VALUE, on);
             case OBJECT_UPLOAD, OBJECT_DELETE -> mayWrite(rights, BucketKind.OBJECT_STORE, on);
             case BACKUP, RESTORE -> rights.kind() == UserKind.ROOT;

@@ -72,6 +72,7 @@ import dev.stationmaster.gateway.contract.StreamChange;
 import dev.stationmaster.gateway.contract.StreamLimits;
 import dev.stationmaster.gateway.contract.TopicPublishRequest;
 import dev.stationmaster.gateway.contract.UndoneView;
+import dev.stationmaster.gateway.contract.UserImpact;
 import dev.stationmaster.gateway.contract.UserKind;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
@@ -1153,6 +1154,13 @@ public class PreviewLink implements ConsoleLink {
     public UserRequest.Done setPassword(String user, UserRequest.Password wish) {
         calls.add("password of " + user);
         return new UserRequest.Done(user, wish.password() == null ? "D5ckBfhZBEVuGxz7bVNF2TSf" : null);
+    }
+
+    @Override
+    public UserImpact previewUserChange(String user, Optional<Role> role) {
+        return role.filter(Role.NOTHING::equals).isPresent() || role.isEmpty()
+                ? new UserImpact(List.of("The dead-letter exchange of queue jobs stops passing messages."), true)
+                : UserImpact.NONE;
     }
 
     @Override

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
+import java.io.BufferedReader;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @LongRunOnly
 class AmqpFrameworksTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(8);
+    private static final int CRASHES = 20;
 
     private static AmqpTarget broker;
 
@@ -43,6 +47,37 @@ class AmqpFrameworksTest {
                 program.toString(),
                 broker.url().toString(),
                 check);
+    }
+
+    @Test
+    void aCeleryWorkerSurvivesTwentyCrashesOfItsNode() throws Exception {
+        assumeTrue(broker.cluster().isPresent(), "only a cluster of this test can be killed");
+        RunningCluster cluster = broker.cluster().orElseThrow();
+        Path program = Checkout.path("app-desktop/system-tests/src/test/amqp/celery_checks.py");
+        Process check = new ProcessBuilder(
+                        installed("celery") + "/bin/python",
+                        program.toString(),
+                        broker.url().toString(),
+                        "crashes")
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try (BufferedReader lines = check.inputReader();
+                Writer input = check.outputWriter()) {
+            for (int crashes = 0; ; crashes++) {
+                assertThat(lines.lines().anyMatch("worker is ready"::equals))
+                        .as("the worker runs a task after %d crashes", crashes)
+                        .isTrue();
+                if (crashes == CRASHES) {
+                    break;
+                }
+                cluster.killNode(1);
+                cluster.startNode(1);
+                input.append('\n').flush();
+            }
+        } finally {
+            check.descendants().forEach(ProcessHandle::destroyForcibly);
+            check.destroyForcibly();
+        }
     }
 
     @ParameterizedTest(name = "{0}")

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A RabbitMQ node on free loopback ports, with its own data and its own Erlang port mapper.
 final class RabbitMqServer implements AutoCloseable {
@@ -25,7 +26,12 @@ final class RabbitMqServer implements AutoCloseable {
     private final int port = TestPorts.next();
     private final List<Process> processes = new ArrayList<>();
 
-    private RabbitMqServer() {}
+    private final Path program;
+    private Map<String, String> environment = Map.of();
+
+    private RabbitMqServer(Path program) {
+        this.program = program;
+    }
 
     /// Skips the calling test unless `rabbitmq-server` is on the PATH, with Erlang.
     static RabbitMqServer start() throws IOException {
@@ -35,9 +41,9 @@ final class RabbitMqServer implements AutoCloseable {
                 .filter(Files::isExecutable)
                 .findFirst();
         assumeTrue(program.isPresent(), "rabbitmq-server is not on the PATH");
-        var server = new RabbitMqServer();
+        var server = new RabbitMqServer(program.orElseThrow());
         try {
-            server.launch(program.orElseThrow());
+            server.launch();
             return server;
         } catch (IOException | RuntimeException | AssertionError e) {
             server.stop();
@@ -45,12 +51,12 @@ final class RabbitMqServer implements AutoCloseable {
         }
     }
 
-    private void launch(Path program) throws IOException {
+    private void launch() throws IOException {
         Files.createDirectories(data);
         Path config = Files.writeString(data.resolve("rabbitmq.conf"), "listeners.tcp.1 = 127.0.0.1:" + port + "\n");
         Path plugins = Files.writeString(data.resolve("plugins"), "[].\n");
         int portMapperPort = TestPorts.next();
-        Map<String, String> environment = Map.ofEntries(
+        environment = Map.ofEntries(
                 Map.entry("HOME", data.toString()),
                 Map.entry("ERL_EPMD_ADDRESS", "127.0.0.1"),
                 Map.entry("ERL_EPMD_PORT", Integer.toString(portMapperPort)),
@@ -65,13 +71,34 @@ final class RabbitMqServer implements AutoCloseable {
                         "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",
                         "+sbwt none +sbwtdcpu none +sbwtdio none -start_epmd false"
                                 + " -kernel inet_dist_use_interface {127,0,0,1}"));
-        startAndAwait("epmd", environment, portMapperPort);
-        startAndAwait(program.toString(), environment, port);
+        startAndAwait("epmd", portMapperPort);
+        startAgain();
     }
 
-    private void startAndAwait(String program, Map<String, String> environment, int listener) throws IOException {
-        Path log = data.resolve(Path.of(program).getFileName() + ".log");
-        var builder = new ProcessBuilder(program).redirectErrorStream(true).redirectOutput(log.toFile());
+    /// Ends the broker with SIGKILL or SIGTERM, and leaves the port mapper running.
+    void stopBroker(boolean crashes) {
+        Process broker = processes.removeLast();
+        List<ProcessHandle> tree = treeOf(broker);
+        if (crashes) {
+            tree.forEach(ProcessHandle::destroyForcibly);
+        } else {
+            broker.destroy();
+        }
+        broker.onExit().join();
+    }
+
+    void startAgain() throws IOException {
+        startAndAwait(program.toString(), port);
+    }
+
+    private static List<ProcessHandle> treeOf(Process process) {
+        return Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
+    }
+
+    private void startAndAwait(String command, int listener) throws IOException {
+        Path log = data.resolve(Path.of(command).getFileName() + ".log");
+        var builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().putAll(environment);
         Process process = builder.start();
         processes.add(process);
@@ -93,9 +120,7 @@ final class RabbitMqServer implements AutoCloseable {
 
     private void stop() {
         for (Process process : processes.reversed()) {
-            List<ProcessHandle> tree = new ArrayList<>(process.descendants().toList());
-            tree.addFirst(process.toHandle());
-            tree.forEach(ProcessHandle::destroyForcibly);
+            treeOf(process).forEach(ProcessHandle::destroyForcibly);
             process.onExit().join();
         }
     }

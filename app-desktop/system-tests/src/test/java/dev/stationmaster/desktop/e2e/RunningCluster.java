@@ -198,6 +198,10 @@ final class RunningCluster implements AutoCloseable {
         return supervisor.isAlive();
     }
 
+    void stopNode(int node) {
+        changeNode("stop", node);
+    }
+
     void killNode(int node) {
         changeNode("kill", node);
     }

@@ -13,6 +13,7 @@ import dev.stationmaster.desktop.tray.TrayDisplay;
 import dev.stationmaster.engine.contract.DataLoss;
 import dev.stationmaster.engine.contract.ExchangeRequests;
 import dev.stationmaster.engine.contract.RejectionsReply;
+import dev.stationmaster.engine.contract.StoppedRoutes;
 import dev.stationmaster.gateway.attention.AttentionCheck;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.AttentionView.Expected;
@@ -81,6 +82,12 @@ class ProblemDisplaysTest {
                     "Exchange shop dropped 7",
                     Exemption.NONE,
                     c -> c.drops.add(new ExchangeRequests.Drop("/", "shop", "shop", "key", 7, NOW, NOW, "shop"))),
+            new Row(
+                    "stopped-route",
+                    "The binding of queue readings",
+                    Exemption.NONE,
+                    c -> c.stoppedRoutes.add(
+                            new StoppedRoutes.Route("readings", "readings", "plant.#", List.of("old")))),
             new Row(
                     "refused-clients",
                     "7 client connections",

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.contract.DataLoss;
 import dev.stationmaster.engine.contract.ExchangeRequests;
 import dev.stationmaster.engine.contract.RejectionsReply;
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.contract.StoppedRoutes;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.attention.AttentionCheck;
 import dev.stationmaster.gateway.attention.AttentionList;
@@ -17,6 +18,7 @@ import dev.stationmaster.gateway.attention.QuorumCheck;
 import dev.stationmaster.gateway.attention.RefusedClientCheck;
 import dev.stationmaster.gateway.attention.RejectionCheck;
 import dev.stationmaster.gateway.attention.ReplicaCheck;
+import dev.stationmaster.gateway.attention.StoppedRouteCheck;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ClusterView;
@@ -48,6 +50,7 @@ final class ScriptedCluster {
 
     final List<DataLoss> losses = new ArrayList<>();
     final List<ExchangeRequests.Drop> drops = new ArrayList<>();
+    final List<StoppedRoutes.Route> stoppedRoutes = new ArrayList<>();
     final List<RejectionsReply.Station> rejections = new ArrayList<>();
     final List<ClosedConnectionsView.Row> refused = new ArrayList<>();
     final List<String> divergedCopies = new ArrayList<>();
@@ -95,6 +98,7 @@ final class ScriptedCluster {
                 new GroupCheck(_ -> new GroupsView(List.of(group), 1, 0, 0, 0, 0, List.of())),
                 new RejectionCheck(replying(new RejectionsReply(rejections, List.of()))),
                 new DroppedMessageCheck(replying(new ExchangeRequests.Drops(drops, List.of()))),
+                new StoppedRouteCheck(replying(new StoppedRoutes(stoppedRoutes, stoppedRoutes.size()))),
                 new RefusedClientCheck(() -> new ClosedConnectionsView(refused, refused.size(), List.of()), clock),
                 new DeadLetterCheck(
                         () -> Optional.of(metadata.deadLetters().countByStation()), metadata.deadLetters(), clock),

@@ -202,10 +202,12 @@ final class ConsumerSteps {
         if (held.isEmpty() && consumed.isEmpty()) {
             return false;
         }
-        // A requeue can overflow a queue, and RabbitMQ may still send its dead letters to the closing channel.
+        // A requeue can overflow a queue. RabbitMQ may still send its dead letters to the closing channel, and they may
+        // overtake the messages that return to the dead-letter queue.
+        List<String> heldQueues = held.stream().map(Unsettled::queue).toList();
         boolean feedsItself = !state.queues(queue -> queue.isLimited()
-                        && consumed.contains(queue.deadLetterQueue())
-                        && held.stream().anyMatch(message -> message.queue().equals(queue.name())))
+                        && heldQueues.contains(queue.name())
+                        && (consumed.contains(queue.deadLetterQueue()) || heldQueues.contains(queue.deadLetterQueue())))
                 .isEmpty();
         if (feedsItself) {
             return false;

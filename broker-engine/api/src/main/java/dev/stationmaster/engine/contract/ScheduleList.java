@@ -18,6 +18,7 @@ public record ScheduleList(BrowsePage.Result result, long total, List<Entry> sch
     /// @param nextNanos time of the next occurrence since 1970; 0 while it is being computed
     /// @param holdReason why it does not publish; `""` if it does
     /// @param payload base64 of its first 512 bytes; null from a node of an earlier release, and if it is damaged
+    /// @param author the user who made it, or `""`; null from a node of an earlier release, and if it is damaged
     public record Entry(
             long sequence,
             String subject,
@@ -28,10 +29,37 @@ public record ScheduleList(BrowsePage.Result result, long total, List<Entry> sch
             long createdNanos,
             long payloadBytes,
             String holdReason,
-            @Nullable String payload) {
+            @Nullable String payload,
+            @Nullable String author) {
         public Entry {
             // Absent in the JSON of earlier releases.
             holdReason = Objects.requireNonNullElse(holdReason, "");
+        }
+
+        /// Without `author`.
+        public Entry(
+                long sequence,
+                String subject,
+                String target,
+                String schedule,
+                String timeZone,
+                long nextNanos,
+                long createdNanos,
+                long payloadBytes,
+                String holdReason,
+                @Nullable String payload) {
+            this(
+                    sequence,
+                    subject,
+                    target,
+                    schedule,
+                    timeZone,
+                    nextNanos,
+                    createdNanos,
+                    payloadBytes,
+                    holdReason,
+                    payload,
+                    null);
         }
 
         public Entry(
@@ -86,6 +114,7 @@ public record ScheduleList(BrowsePage.Result result, long total, List<Entry> sch
             private long payloadBytes;
             private String holdReason = "";
             private @Nullable String payload;
+            private @Nullable String author;
 
             private Builder() {}
 
@@ -139,6 +168,11 @@ public record ScheduleList(BrowsePage.Result result, long total, List<Entry> sch
                 return this;
             }
 
+            public Builder author(String value) {
+                author = value;
+                return this;
+            }
+
             public Entry build() {
                 return new Entry(
                         sequence,
@@ -150,7 +184,8 @@ public record ScheduleList(BrowsePage.Result result, long total, List<Entry> sch
                         createdNanos,
                         payloadBytes,
                         holdReason,
-                        payload);
+                        payload,
+                        author);
             }
         }
     }

@@ -36,12 +36,20 @@ public final class Access {
     }
 
     /// @param name as for [#mayWrite]
+    public boolean mayPublish(ClientIdentity from, String name) {
+        return role(from).map(role -> role.has(Right.PUBLISH, name)).orElse(true);
+    }
+
+    /// @param name as for [#mayWrite]
     public boolean mayRead(ClientIdentity from, String name) {
         return role(from).map(role -> role.has(Right.READ, name)).orElse(true);
     }
 
     /// The error for a station that the user may not read or write as a whole.
     public String refusal(ClientIdentity from, Right right, String station) {
+        if (right == Right.WRITE && mayPublish(from, station)) {
+            return "user " + from.user() + " may only publish to station " + station;
+        }
         return "user " + from.user() + " may not " + (right == Right.READ ? "read" : "write to") + " station " + station
                 + role(from).map(role -> role.explainClosed(right, station)).orElse("");
     }
@@ -56,6 +64,11 @@ public final class Access {
             return directory.users().isEmpty() ? Optional.empty() : Optional.of(new RolePermissions(NOBODY, directory));
         }
         return user.restricted() ? Optional.of(new RolePermissions(user, directory)) : Optional.empty();
+    }
+
+    /// @param user with a role, stored or not
+    public RolePermissions roleOf(UserRef user) {
+        return new RolePermissions(user, directory);
     }
 
     /// Those of a connection, which ends when its user is changed.

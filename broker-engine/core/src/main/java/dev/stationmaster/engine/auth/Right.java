@@ -1,15 +1,21 @@
 package dev.stationmaster.engine.auth;
 
 import dev.stationmaster.engine.meta.UserRef;
+import dev.stationmaster.metadata.NamePatterns;
 import java.util.List;
 
-/// What a role allows or denies. Neither includes the other.
+/// What a role allows or denies. Writing includes publishing, and neither includes reading.
 public enum Right {
     READ,
-    WRITE;
+    WRITE,
+    PUBLISH;
 
     List<String> allowed(UserRef user) {
-        return this == READ ? user.allowRead() : user.allowWrite();
+        return switch (this) {
+            case READ -> user.allowRead();
+            case WRITE -> user.allowWrite();
+            case PUBLISH -> NamePatterns.toPublish(user.allowWrite());
+        };
     }
 
     List<String> denied(UserRef user) {

@@ -118,12 +118,12 @@ public final class RolePermissions implements Permissions {
 
     @Override
     public boolean mayPublish(String subject) {
-        return isRequest(subject) || allowsSubject(Right.WRITE, subject);
+        return isRequest(subject) || allowsSubject(Right.PUBLISH, subject);
     }
 
     @Override
     public boolean mayAskAnswerOn(String reply) {
-        return allowsSubject(Right.WRITE, reply);
+        return allowsSubject(Right.PUBLISH, reply);
     }
 
     /// A member of a queue group takes messages away from the others, so it must be allowed all that it could get.
@@ -150,7 +150,7 @@ public final class RolePermissions implements Permissions {
         String station = newsOf(subject);
         return station == null
                 ? NEWS.contains(subject) || allowsSubject(Right.READ, subject)
-                : has(Right.READ, station) || has(Right.WRITE, station);
+                : has(Right.READ, station) || has(Right.PUBLISH, station);
     }
 
     /// A consumer's delivery is its stream's, wherever it is sent. No client can make up its reply subject.
@@ -174,7 +174,7 @@ public final class RolePermissions implements Permissions {
     /// Who only reads a stream must not tell its publishers what became of their messages.
     @Override
     public boolean mayAnswer(String subject) {
-        return onStream(Right.WRITE, subject);
+        return onStream(Right.PUBLISH, subject);
     }
 
     @Override
@@ -227,7 +227,7 @@ public final class RolePermissions implements Permissions {
             return grants.stream().filter(user::mayRead).findFirst().orElse(null);
         }
         String name = RoleNames.ofService(subject);
-        boolean reachesDenied = addressesAll && right == Right.WRITE && RoleNames.mayOverlap(user.denyWrite(), name);
+        boolean reachesDenied = addressesAll && right != Right.READ && RoleNames.mayOverlap(user.denyWrite(), name);
         return NamePatterns.matchAny(grants, name) && !reachesDenied ? name : null;
     }
 
@@ -238,7 +238,12 @@ public final class RolePermissions implements Permissions {
     }
 
     private boolean allows(Right right, @Nullable String name) {
-        return name != null && (right == Right.READ ? user.mayRead(name) : user.mayWrite(name));
+        return name != null
+                && switch (right) {
+                    case READ -> user.mayRead(name);
+                    case WRITE -> user.mayWrite(name);
+                    case PUBLISH -> user.mayPublish(name);
+                };
     }
 
     /// The station whose news these are, else null.

@@ -75,6 +75,7 @@ public record ScheduleListing(Partitions streams, Router router, ScheduleCheck c
             StoredMessage message = head.message();
             ScheduleHeaders headers = ScheduleHeaders.of(message.headers());
             return entry.holdReason(check.holdReason(stream, head))
+                    .author(ScheduleHeaders.value(message.headers(), ScheduleHeaders.AUTHOR))
                     .subject(message.subject())
                     .target(headers.targetOf(message.subject()))
                     .schedule(headers.pattern())

@@ -88,7 +88,7 @@ public final class DeadLetterIntake {
     private void schemaFailed(Message message, ClientIdentity from) {
         RequestBody body = RequestBody.parse(message.payload());
         StationRef station = directory.station(PartitionNames.external(body.string("station_name")));
-        if (station == null || !access.mayWrite(from, station.name())) {
+        if (station == null || !access.mayPublish(from, station.name())) {
             return;
         }
         RequestBody producer = body.object("producer");

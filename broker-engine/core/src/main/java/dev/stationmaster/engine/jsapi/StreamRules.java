@@ -32,9 +32,11 @@ final class StreamRules {
         }
     }
 
-    /// Whether it holds the state of MQTT or AMQP. Clients can read such a stream by its name, and nothing else.
+    /// Whether it holds the state of MQTT or AMQP. Clients can read such a stream by its name, and nothing else. Other
+    /// names with the reserved prefix belong to users, who could create them in earlier releases.
     static boolean isInternal(String name) {
-        return name.startsWith(StationsReply.INTERNAL_STREAM);
+        return name.startsWith(StationsReply.INTERNAL_STREAM + "mqtt_")
+                || name.startsWith(StationsReply.INTERNAL_STREAM + "amqp_");
     }
 
     static boolean isReserved(String name) {
@@ -42,7 +44,7 @@ final class StreamRules {
         boolean partition = dollar > 0
                 && dollar < name.length() - 1
                 && name.substring(dollar + 1).chars().allMatch(c -> c >= '0' && c <= '9');
-        return partition || name.startsWith("$memphis") || isInternal(name);
+        return partition || name.startsWith("$memphis") || name.startsWith(StationsReply.INTERNAL_STREAM);
     }
 
     static void check(StreamConfig config) {

@@ -38,4 +38,10 @@ public record UserRef(
         return !restricted
                 || (NamePatterns.matchAny(allowWrite, station) && !NamePatterns.matchAny(denyWrite, station));
     }
+
+    /// @param station external name
+    public boolean mayPublish(String station) {
+        return !restricted
+                || (NamePatterns.matchAnyToPublish(allowWrite, station) && !NamePatterns.matchAny(denyWrite, station));
+    }
 }

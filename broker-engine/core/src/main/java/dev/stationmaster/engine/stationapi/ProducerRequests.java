@@ -42,7 +42,7 @@ final class ProducerRequests {
             station = stations.find(form.station());
         } else if (form.version() < 2) {
             problem = Problem.refused("to produce to this station please upgrade your SDK version");
-        } else if (!access.mayWrite(from, form.station())) {
+        } else if (!access.mayPublish(from, form.station())) {
             problem = Problem.notAllowed(from, "access station " + form.station());
         }
         if (!problem.isNone() || station == null) {
@@ -109,7 +109,7 @@ final class ProducerRequests {
     /// Also answers success when there was no such producer, as SDKs expect.
     Problem destroy(RequestBody body, ClientIdentity from) {
         ClientForm form = ClientForm.parse(body, "producer_type", from);
-        if (!access.mayWrite(from, form.station())) {
+        if (!access.mayPublish(from, form.station())) {
             return Problem.notAllowed(from, "access station " + form.station());
         }
         roster.removeProducer(

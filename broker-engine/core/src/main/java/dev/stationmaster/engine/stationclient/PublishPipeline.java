@@ -155,9 +155,9 @@ final class PublishPipeline {
     private String refusalOf(Publication publication) {
         String station = publication.station();
         if (!publication.isTopicKey()) {
-            return backend.access().mayWrite(identity, station)
+            return backend.access().mayPublish(identity, station)
                     ? ""
-                    : backend.access().refusal(identity, Right.WRITE, station);
+                    : backend.access().refusal(identity, Right.PUBLISH, station);
         }
         String topic = new TopicAddress(station, publication.key()).topic();
         if (!topics.mayWrite(station, topic)) {

@@ -156,7 +156,7 @@ public final class StationAdministration {
         return call(() -> {
             requireName("Group", group);
             StationRef station =
-                    backend.access().mayWrite(identity, stationName) ? existing(stationName) : readable(stationName);
+                    backend.access().mayPublish(identity, stationName) ? existing(stationName) : readable(stationName);
             return operations
                     .findGroup(station, group)
                     .map(state -> new GroupInfo(

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.jsapi.ReadPage;
 import dev.stationmaster.engine.jsapi.ReadRequest;
@@ -86,6 +87,10 @@ public final class StationClient {
         return new QueueAdministration(backend);
     }
 
+    Access access() {
+        return backend.access();
+    }
+
     public TopicRights topics() {
         return topics;
     }
@@ -99,6 +104,10 @@ public final class StationClient {
 
     public boolean mayWrite(String name) {
         return backend.access().mayWrite(identity, name);
+    }
+
+    public boolean mayPublish(String name) {
+        return backend.access().mayPublish(identity, name);
     }
 
     /// Whether the user's role allows some name that begins with the prefix, which is in lower case.

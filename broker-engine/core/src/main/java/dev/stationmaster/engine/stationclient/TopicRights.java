@@ -33,7 +33,7 @@ public final class TopicRights {
     }
 
     public boolean mayWrite(String station, String topic) {
-        return rules(Right.WRITE).allows(station, topic);
+        return rules(Right.PUBLISH).allows(station, topic);
     }
 
     public boolean mayReadAll(String station, String filter) {
@@ -52,7 +52,7 @@ public final class TopicRights {
 
     /// Errs towards yes.
     boolean mayWriteSomeIn(String station) {
-        return rules(Right.WRITE).allowsSomeIn(station);
+        return rules(Right.PUBLISH).allowsSomeIn(station);
     }
 
     /// Whether the role has topic patterns for reading.
@@ -62,7 +62,7 @@ public final class TopicRights {
 
     /// Whether the role has topic patterns for writing.
     public boolean writesByTopic() {
-        return rules(Right.WRITE).hasTopicPatterns();
+        return rules(Right.PUBLISH).hasTopicPatterns();
     }
 
     /// The error for a topic that the user may not write.
@@ -79,7 +79,7 @@ public final class TopicRights {
         }
         Parsed known = parsed;
         if (known == null || known.user() != role.user()) {
-            known = new Parsed(role.user(), role.topics(Right.READ, clientId), role.topics(Right.WRITE, clientId));
+            known = new Parsed(role.user(), role.topics(Right.READ, clientId), role.topics(Right.PUBLISH, clientId));
             parsed = known;
         }
         return right == Right.READ ? known.read() : known.write();

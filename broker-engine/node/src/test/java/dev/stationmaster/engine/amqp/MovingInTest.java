@@ -11,6 +11,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.contract.DeliveryStats;
+import dev.stationmaster.engine.grpc.GrpcStationClient;
 import dev.stationmaster.metadata.User;
 import dev.stationmaster.testing.IntegrationTest;
 import io.nats.client.JetStreamManagement;
@@ -38,6 +39,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -98,6 +101,41 @@ class MovingInTest {
                             == 2);
             assertThat(cluster.deadLetters("later")).isEmpty();
             assertThat(Clients.drain(channel, "readings")).containsExactly("copied", "delayed");
+        }
+    }
+
+    @Test
+    void aUserWhoMayOnlyPublishChangesNothingElse() throws Exception {
+        cluster.addUser("sensor", List.of(), List.of("publish:inbox*"));
+        try (Connection owner = Clients.connect(cluster, 1, ROOT);
+                Connection sensor = Clients.connect(cluster, 1, "sensor");
+                GrpcStationClient grpc = new GrpcStationClient(
+                        cluster.config(1).protocols().grpc(), "sensor", ProtocolCluster.PASSWORD);
+                io.nats.client.Connection nats = cluster.connect(1, "sensor")) {
+            Channel admin = owner.createChannel();
+            Clients.declare(admin, "inbox");
+            admin.exchangeDeclare("inbox-all", "fanout", true);
+            admin.queueBind("inbox", "inbox-all", "");
+
+            Channel channel = Clients.confirming(sensor);
+            Clients.publish(channel, "", "inbox", "queue");
+            Clients.publish(channel, "inbox-all", "", "exchange");
+            assertThat(grpc.publish("inbox", Clients.bytes("grpc"), Map.of())).hasToString("ACKNOWLEDGED");
+            nats.jetStream().publish("inbox$1.final", Clients.bytes("nats"));
+
+            assertThat(Stream.<ThrowingCallable>of(
+                            () -> sensor.createChannel().queuePurge("inbox"),
+                            () -> sensor.createChannel().queueDelete("inbox"),
+                            () -> sensor.createChannel().exchangeDelete("inbox-all"),
+                            () -> sensor.createChannel().exchangeDeclare("inbox-new", "fanout"),
+                            () -> Clients.declare(sensor.createChannel(), "inbox-new"),
+                            () -> Clients.publish(Clients.confirming(sensor), "", "other", "denied")))
+                    .map(Clients::outcomeOf)
+                    .allMatch(outcome -> outcome.startsWith("403"));
+            assertThat(grpc.publish("inbox-new", new byte[0], Map.of())).hasToString("NOT_ALLOWED");
+            assertThatThrownBy(() -> nats.jetStreamManagement().purgeStream("inbox$1"))
+                    .hasMessageContaining("may not");
+            assertThat(Clients.drain(admin, "inbox")).containsExactly("queue", "exchange", "grpc", "nats");
         }
     }
 

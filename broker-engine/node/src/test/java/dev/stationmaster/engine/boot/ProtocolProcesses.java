@@ -50,7 +50,9 @@ public final class ProtocolProcesses implements AutoCloseable {
                             .withPermissions(Optional.of(new Permissions(stations, stations, List.of(), List.of()))));
         }
         new NodeDirectory(config).prepareStart();
-        Node.ofCluster(config, _ -> stores).start();
+        Node node = Node.ofCluster(config, _ -> stores);
+        node.start();
+        Runtime.getRuntime().addShutdownHook(new Thread(node::close));
         System.out.println("ready");
         System.in.transferTo(OutputStream.nullOutputStream());
         Runtime.getRuntime().halt(0);
@@ -82,6 +84,13 @@ public final class ProtocolProcesses implements AutoCloseable {
 
     public List<Long> pids() {
         return processes.values().stream().map(Process::pid).toList();
+    }
+
+    /// A planned stop. [Process#destroy] would also close the node's standard input, which ends it at once.
+    public void stop(int node) {
+        Process process = processes.remove(node);
+        process.toHandle().destroy();
+        process.onExit().join();
     }
 
     public void kill(int node) {

@@ -239,4 +239,12 @@ public final class TestCluster implements AutoCloseable {
         });
         wires.values().forEach(ExecutorService::shutdownNow);
     }
+
+    /// Makes all nodes of this process that share its budget short of heap, until the result is closed.
+    public static AutoCloseable fillHeap() {
+        long limit = MemoryBudget.PROCESS.status().limitBytes();
+        long bytes = limit + limit / 8 - MemoryBudget.PROCESS.status().usedBytes();
+        MemoryBudget.PROCESS.add(bytes);
+        return () -> MemoryBudget.PROCESS.add(-bytes);
+    }
 }

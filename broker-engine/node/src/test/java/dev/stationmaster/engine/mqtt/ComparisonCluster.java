@@ -130,6 +130,18 @@ final class ComparisonCluster implements AutoCloseable {
         }
     }
 
+    void stop(int node, boolean crashes) {
+        if (crashes) {
+            processes.kill(node);
+        } else {
+            processes.stop(node);
+        }
+    }
+
+    void startAgain(int node) throws IOException {
+        processes.start(List.of(node));
+    }
+
     void killMetaLeader() throws IOException {
         killLeader(this::metaLeader);
     }

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /// A Mosquitto on a free loopback port that admits everybody. A test is skipped where it is not installed.
 final class Mosquitto implements AutoCloseable {
     private final int port = TestPorts.next(1).getFirst();
-    private final Process process;
+    private final ProcessBuilder launcher;
+    private Process process;
 
     /// @param settings further lines of its configuration
     Mosquitto(Path folder, String settings) throws IOException {
@@ -26,11 +27,24 @@ final class Mosquitto implements AutoCloseable {
         Path config = folder.resolve("mosquitto.conf");
         Files.writeString(
                 config, "listener " + port + " 127.0.0.1\nallow_anonymous true\nset_tcp_nodelay true\n" + settings);
-        process = new ProcessBuilder(program.orElseThrow().toString(), "-c", config.toString())
+        launcher = new ProcessBuilder(program.orElseThrow().toString(), "-c", config.toString())
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("mosquitto.log").toFile())
-                .start();
+                .redirectOutput(folder.resolve("mosquitto.log").toFile());
+        start();
+    }
+
+    void start() throws IOException {
+        process = launcher.start();
         MqttClusterSupport.eventually().ignoreExceptions().untilAsserted(() -> new MqttTestClient(port).close());
+    }
+
+    void stop(boolean crashes) {
+        if (crashes) {
+            close();
+        } else {
+            process.destroy();
+            process.onExit().join();
+        }
     }
 
     int port() {

@@ -16,7 +16,8 @@ final class AccessCheck {
     static String describe(Rights rights, String asked) {
         int slash = asked.indexOf('/');
         if (slash < 0) {
-            return sentence(rights, asked, rights.mayRead(asked), rights.mayWrite(asked));
+            String text = sentence(rights, asked, rights.mayRead(asked), rights.mayPublish(asked));
+            return rights.mayPublish(asked) && !rights.mayWrite(asked) ? t("users.may.publish", text) : text;
         }
         if (asked.contains("+") || asked.contains("#")) {
             return t("users.may.wildcard");

@@ -5,10 +5,12 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.gateway.contract.Role;
+import dev.stationmaster.gateway.contract.UserImpact;
 import dev.stationmaster.gateway.contract.UserKind;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
@@ -32,6 +34,7 @@ final class UserDeeds {
     private final Desk desk;
     private final UsersModel model;
     private final Label problem = Labels.paragraph("", "tone-text-bad");
+    private @Nullable Role previewedRole;
 
     UserDeeds(Desk desk, UsersModel model) {
         this.desk = desk;
@@ -74,14 +77,46 @@ final class UserDeeds {
     Deed role(UsersView.Row user) {
         return Deed.of(Action.USER_ROLE, words(user), () -> {
                     RoleFields fields = new RoleFields(Optional.ofNullable(user.role()));
+                    previewedRole = null;
                     ask(
                             Action.USER_ROLE,
                             user.name(),
                             fields.first(),
-                            () -> setRole(user.name(), fields.role()),
+                            () -> previewOrSetRole(user.name(), fields.role()),
                             fields);
                 })
                 .unless(user.kind() == UserKind.ROOT ? t("users.root.stays") : "");
+    }
+
+    /// A role that stops something is saved only when the user has seen that, and confirms it.
+    private void previewOrSetRole(String name, Optional<Role> role) {
+        if (role.isEmpty() || role.get().equals(previewedRole)) {
+            setRole(name, role);
+            return;
+        }
+        model.change(
+                "preview role " + name,
+                cluster -> cluster.previewUserChange(name, role),
+                impact -> {
+                    if (problem.getScene() == null) {
+                        return;
+                    }
+                    if (impact.equals(UserImpact.NONE)) {
+                        setRole(name, role);
+                    } else {
+                        askToConfirm(role.get(), String.join("\n", impact.lines()));
+                    }
+                },
+                failure -> askToConfirm(role.get(), Problem.of(failure).message()));
+    }
+
+    private void askToConfirm(Role role, String warning) {
+        previewedRole = role;
+        problem.setText(VisibleText.lines(warning + "\n" + t("users.role.confirm")));
+    }
+
+    private static List<String> describe(UserImpact impact) {
+        return impact.equals(UserImpact.NONE) ? List.of(t("users.impact.none")) : impact.lines();
     }
 
     private void setRole(String name, Optional<Role> role) {
@@ -155,6 +190,7 @@ final class UserDeeds {
         boolean isOwn = name.equals(desk.session().rights().user());
         return Deed.of(Action.USER_REMOVE, List.of(name), remove)
                 .saying(Action.USER_REMOVE.text(".text", name, user.connected()) + open)
+                .previewing(link -> describe(link.previewUserChange(name, Optional.empty())))
                 .unless(user.kind() == UserKind.ROOT ? t("users.root.stays") : isOwn ? t("users.own.stays") : "");
     }
 

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.CheckBox;
+import javafx.scene.control.Labeled;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
@@ -77,9 +78,22 @@ class UsersScreenTest extends WindowTest {
                 .contains("billing has "
                         + Optional.of(new Role(List.of("orders"), List.of("payments"), List.of("x"), List.of())));
 
+        press(robot, "#act-user-role");
+        List.of("#role-read", "#role-write", "#role-deny-read", "#role-deny-write")
+                .forEach(field -> robot.interact(robot.lookup(field).queryTextInputControl()::clear));
+        press(robot, "#dialog-act");
+        String locksOut = "billing has " + Optional.of(Role.NOTHING);
+        await().until(() -> robot.lookup(".tone-text-bad").queryAllAs(Labeled.class).stream()
+                .anyMatch(label -> label.getText().contains("queue jobs stops passing messages")));
+        assertThat(link.calls).doesNotContain(locksOut);
+        press(robot, "#dialog-act");
+        await().until(() -> !rooms.desk().dialogs().open());
+        assertThat(link.calls).contains(locksOut);
+
         press(robot, "#act-user-remove");
-        assertThat(robot.lookup(".dialog-text").queryLabeled().getText())
-                .contains("2 connections", "10.0.0.7:51044", "10.0.0.8:51046");
+        await().untilAsserted(() -> assertThat(
+                        robot.lookup(".dialog-text").queryLabeled().getText())
+                .contains("queue jobs stops", "2 connections", "10.0.0.7:51044", "10.0.0.8:51046"));
         press(robot, "#dialog-act");
         await().atMost(Duration.ofSeconds(60)).until(() -> link.calls.contains("remove user billing"));
     }

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.amqp;
 import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.engine.contract.AmqpRequests;
 import dev.stationmaster.engine.contract.QueueListing;
+import dev.stationmaster.engine.contract.StoppedRoutes;
 import dev.stationmaster.engine.protocolserver.ChannelProvider;
 import dev.stationmaster.engine.protocolserver.ProtocolApi;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
@@ -52,6 +53,11 @@ public final class AmqpProvider extends ChannelProvider<AmqpServer> {
                 AmqpRequests.EXPORT,
                 Object.class,
                 _ -> isUsed() ? server().stored().export() : AmqpDefinitions.NONE);
+        api.serve(StoppedRoutes.CURRENT, Object.class, _ -> isUsed() ? routes().current() : StoppedRoutes.NONE);
+        api.serve(
+                StoppedRoutes.PREVIEW,
+                StoppedRoutes.Change.class,
+                change -> isUsed() ? routes().preview(change) : StoppedRoutes.NONE);
         api.serve(AmqpRequests.DECLARE, AmqpRequests.Declaration.class, request -> server().declare(request));
         api.serve(AmqpRequests.ROLE_PREFIX, AmqpRequests.RolePrefixRequest.class, DefinitionDeclarations::rolePrefix);
         api.serve(AmqpRequests.ADOPT, AmqpRequests.Stations.class, request -> {
@@ -60,6 +66,10 @@ public final class AmqpProvider extends ChannelProvider<AmqpServer> {
             }
             return Map.of();
         });
+    }
+
+    private RouteAudit routes() {
+        return new RouteAudit(server().loadedServices());
     }
 
     private boolean isUsed() {

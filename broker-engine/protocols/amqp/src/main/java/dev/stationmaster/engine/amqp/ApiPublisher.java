@@ -115,7 +115,7 @@ final class ApiPublisher {
 
         private void add(Queue queue, String outcome, String reason) {
             boolean isKnown =
-                    rights.mayRead(Rights.STATION, queue.station()) || rights.mayWrite(Rights.STATION, queue.station());
+                    rights.mayRead(Rights.STATION, queue.station()) || rights.maySend(Rights.STATION, queue.station());
             if (found.size() < LISTED_FAILURES_MAX) {
                 found.add(
                         isKnown
@@ -145,7 +145,7 @@ final class ApiPublisher {
     /// Counts the message, and must be followed by [#store].
     Routed routeToSend(Rights rights, VirtualHost host, Envelope envelope) {
         Routed routed =
-                route(rights::requireWrite, rights::requirePublish, host, envelope, Optional.of(services.counters()));
+                route(rights::requireSend, rights::requirePublish, host, envelope, Optional.of(services.counters()));
         if (routed.queues().isEmpty() && routed.topic().isEmpty()) {
             services.counters().onUnroutable(routed.exchange(), envelope.routingKey(), true);
         }

@@ -109,7 +109,7 @@ final class ChannelPublisher {
             }
             String name = scope.host().qualify(key);
             Optional<Queue> queue = router.destination(name);
-            rights.requireWrite(
+            rights.requireSend(
                     Rights.STATION,
                     queue.isPresent()
                             ? queue.get().station()

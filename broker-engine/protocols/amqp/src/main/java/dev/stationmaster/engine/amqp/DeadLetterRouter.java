@@ -122,17 +122,17 @@ final class DeadLetterRouter implements EvictedMessages.Handler {
     private boolean mayRoute(Queue source, Envelope envelope, List<String> keys) {
         VirtualHost host = VirtualHost.of(source.name());
         if (!envelope.exchange().isEmpty()) {
-            return mayWrite(source, Rights.EXCHANGE, host.qualify(envelope.exchange()));
+            return maySend(source, Rights.EXCHANGE, host.qualify(envelope.exchange()));
         }
         List<Queue> queues = queuesNamed(host, keys);
-        return queues.isEmpty() || queues.stream().anyMatch(queue -> mayWrite(source, Rights.STATION, queue.station()));
+        return queues.isEmpty() || queues.stream().anyMatch(queue -> maySend(source, Rights.STATION, queue.station()));
     }
 
     /// By the current rights of the users who declared the queue.
-    private boolean mayWrite(Queue source, String kind, String name) {
+    private boolean maySend(Queue source, String kind, String name) {
         return source.declarer()
                 .users()
-                .anyMatch(user -> new Rights(services.router().rightsOf(user)).mayWrite(kind, name));
+                .anyMatch(user -> new Rights(services.router().rightsOf(user)).maySend(kind, name));
     }
 
     private List<Queue> queuesNamed(VirtualHost host, List<String> keys) {
@@ -148,7 +148,7 @@ final class DeadLetterRouter implements EvictedMessages.Handler {
         VirtualHost host = VirtualHost.of(source.name());
         if (envelope.exchange().isEmpty()) {
             List<Queue> queues = queuesNamed(host, keys).stream()
-                    .filter(queue -> mayWrite(source, Rights.STATION, queue.station()))
+                    .filter(queue -> maySend(source, Rights.STATION, queue.station()))
                     .toList();
             services.counters().onDefaultExchange(host.qualify(""), queues);
             return queues;

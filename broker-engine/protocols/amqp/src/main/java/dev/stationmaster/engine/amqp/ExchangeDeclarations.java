@@ -63,7 +63,7 @@ final class ExchangeDeclarations {
             rights.requireWrite(Rights.EXCHANGE, name);
             wanted.alternate().ifPresent(alternate -> {
                 rights.requireRead(Rights.EXCHANGE, name);
-                rights.requireWrite(Rights.EXCHANGE, alternate);
+                rights.requireSend(Rights.EXCHANGE, alternate);
             });
             requireBelow(topology.exchangeCount(), EXCHANGES_MAX, "exchanges");
             if (services.store().tryCreate(wanted)) {
@@ -159,9 +159,9 @@ final class ExchangeDeclarations {
         rights.requireRead(Rights.EXCHANGE, binding.source());
         if (binding.isToExchange()) {
             requireNotDefault(binding.destination());
-            rights.requireWrite(Rights.EXCHANGE, binding.destination());
+            rights.requireSend(Rights.EXCHANGE, binding.destination());
         } else {
-            rights.requireWrite(
+            rights.requireSend(
                     Rights.STATION,
                     services.router().addressOf(binding.destination()).station());
         }

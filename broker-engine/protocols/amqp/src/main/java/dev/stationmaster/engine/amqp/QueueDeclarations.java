@@ -87,11 +87,11 @@ final class QueueDeclarations {
         arguments.deadLetterExchange().ifPresent(exchange -> {
             rights.requireRead(Rights.STATION, address.station());
             if (!exchange.isEmpty()) {
-                rights.requireWrite(Rights.EXCHANGE, host.qualify(exchange));
+                rights.requireSend(Rights.EXCHANGE, host.qualify(exchange));
             } else {
                 arguments
                         .deadLetterRoutingKey()
-                        .ifPresent(key -> rights.requireWrite(
+                        .ifPresent(key -> rights.requireSend(
                                 Rights.STATION,
                                 services.router().addressOf(host.qualify(key)).station()));
             }

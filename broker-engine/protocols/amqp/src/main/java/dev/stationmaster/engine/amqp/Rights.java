@@ -14,10 +14,15 @@ record Rights(StationClient client) {
         return client.mayRead(nameInRoles(kind, name));
     }
 
-    /// A user who writes by topic reaches `amq.topic` only with [#requirePublish]. Bindings, alternate exchanges and
-    /// dead-lettering would lead there with any routing key.
+    /// Whether the user may declare and delete it.
     boolean mayWrite(String kind, String name) {
         return client.mayWrite(nameInRoles(kind, name)) && !isLimitedByTopic(kind, name);
+    }
+
+    /// Whether the user may send any message to it, directly or by a route. A user who writes by topic reaches
+    /// `amq.topic` only with [#requirePublish].
+    boolean maySend(String kind, String name) {
+        return client.mayPublish(nameInRoles(kind, name)) && !isLimitedByTopic(kind, name);
     }
 
     private boolean isLimitedByTopic(String kind, String name) {
@@ -51,17 +56,22 @@ record Rights(StationClient client) {
     }
 
     void requireWrite(String kind, String name) {
-        require(mayWrite(kind, name), isLimitedByTopic(kind, name) ? "write all topics of" : "write to", kind, name);
+        requireSend(kind, name);
+        require(mayWrite(kind, name), "declare, purge or delete", kind, name);
+    }
+
+    void requireSend(String kind, String name) {
+        require(maySend(kind, name), isLimitedByTopic(kind, name) ? "write all topics of" : "write to", kind, name);
     }
 
     /// @param routingKeys the message's own, then those of `CC` and `BCC`
     void requirePublish(String exchange, List<String> routingKeys) {
-        require(client.mayWrite(nameInRoles(EXCHANGE, exchange)), "write to", EXCHANGE, exchange);
+        require(client.mayPublish(nameInRoles(EXCHANGE, exchange)), "write to", EXCHANGE, exchange);
         if (!exchange.equals(Exchange.TOPICS)) {
             return;
         }
         if (!client.topics().writesByTopic()) {
-            topicOf(routingKeys.getFirst()).ifPresent(topic -> requireWrite(STATION, topic.station()));
+            topicOf(routingKeys.getFirst()).ifPresent(topic -> requireSend(STATION, topic.station()));
             return;
         }
         for (String key : routingKeys) {
@@ -88,7 +98,7 @@ record Rights(StationClient client) {
     }
 
     void requireEither(String kind, String name) {
-        require(client.mayWrite(nameInRoles(kind, name)) || mayRead(kind, name), "use", kind, name);
+        require(client.mayPublish(nameInRoles(kind, name)) || mayRead(kind, name), "use", kind, name);
     }
 
     private void require(boolean isAllowed, String action, String kind, String name) {

@@ -23,6 +23,10 @@ record RouteUsers(String first, List<String> later) {
         this(first, List.of());
     }
 
+    Stream<String> stream() {
+        return Stream.concat(Stream.of(first), later.stream());
+    }
+
     boolean anyMatch(Predicate<String> condition) {
         return condition.test(first) || (!later.isEmpty() && later.stream().anyMatch(condition));
     }
@@ -33,10 +37,8 @@ record RouteUsers(String first, List<String> later) {
         if (anyMatch(user::equals)) {
             return this;
         }
-        List<String> all = new ArrayList<>(Stream.concat(Stream.of(first), later.stream())
-                .filter(exists)
-                .limit(LATER_MAX)
-                .toList());
+        List<String> all =
+                new ArrayList<>(stream().filter(exists).limit(LATER_MAX).toList());
         all.add(user);
         return new RouteUsers(all.getFirst(), all.subList(1, all.size()));
     }

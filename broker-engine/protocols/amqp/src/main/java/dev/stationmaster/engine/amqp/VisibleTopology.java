@@ -102,7 +102,7 @@ final class VisibleTopology {
     boolean maySee(String exchange) {
         return isDefaultExchange(exchange)
                 || rights.mayRead(Rights.EXCHANGE, exchange)
-                || rights.mayWrite(Rights.EXCHANGE, exchange);
+                || rights.maySend(Rights.EXCHANGE, exchange);
     }
 
     boolean maySee(RouteEdge edge) {

@@ -90,7 +90,7 @@ final class PublishCall extends StationCall<PublishResponse> {
             throw new StationException(
                     StationException.Kind.NOT_ALLOWED, client.topics().writeRefusal(station, request.getTopic()));
         }
-        if (!hasTopic && !client.mayWrite(station)) {
+        if (!hasTopic && !client.mayPublish(station)) {
             throw Statuses.denied(client.identity().user(), "write to", station);
         }
         if (!hasDeclaredStation && client.station(station).isEmpty()) {
