@@ -135,8 +135,8 @@ export const manages = () => role === null;
 const deniesWrite = station => matches(role.denyWrite, station) || role.denyWrite.some(pattern => closes(pattern, station));
 export const mayWrite = station => manages() || (matches(role.allowWrite, station) && !deniesWrite(station));
 /** @param {string} station */
-export const mayPublish = station => manages()
-  || (matches(role.allowWrite.map(pattern => pattern.replace(/^publish:/, '')), station) && !deniesWrite(station));
+export const mayPublish = station => mayWrite(station)
+  || (!station.startsWith('stream:') && matches(role.allowWrite.map(pattern => pattern.replace(/^publish:/, '')), station) && !deniesWrite(station));
 export const writesSome = () => manages() || (role.allowWrite.length > 0 && !role.denyWrite.includes('*'));
 
 export const live = async () => result(await send('GET', '/live.json'));

@@ -38,7 +38,12 @@ public final class NamePatterns {
                 .toList();
     }
 
-    public static boolean isPublishOnly(String pattern) {
+    /// Whether an allow list has every pattern of another, or `*`. False does not prove that it allows less.
+    public static boolean includes(List<String> allowed, List<String> other) {
+        return allowed.contains("*") || allowed.containsAll(other);
+    }
+
+    private static boolean isPublishOnly(String pattern) {
         return pattern.startsWith(PUBLISH_ONLY) && !TopicPattern.isTopic(pattern);
     }
 

@@ -24,7 +24,7 @@ public final class StoppedRouteCheck implements AttentionCheck {
 
     @Override
     public String name() {
-        return AttentionView.CHECK_EXCHANGES;
+        return "routes";
     }
 
     @Override
@@ -38,7 +38,8 @@ public final class StoppedRouteCheck implements AttentionCheck {
             return Result.UNKNOWN;
         }
         return stopped.get()
-                .map(reply -> new Result(items(reply, rights), true))
+                .map(reply -> new Result(
+                        items(reply, rights), reply.total() == reply.routes().size()))
                 .orElse(Result.UNKNOWN);
     }
 

@@ -264,9 +264,7 @@ final class Sites {
         return new ManagementSite(login, new Authorizer(metadata, undos, stationSchemas), config.webPages(), audit)
                 .with(users::addTo)
                 .with(new UserRoutes(
-                        new UsersQuery(userAdmin, connz),
-                        userAdmin,
-                        new UserImpactQuery(userAdmin, stations, watch::look))::addTo)
+                        new UsersQuery(userAdmin, connz), userAdmin, new UserImpactQuery(userAdmin, stations))::addTo)
                 .with(connectionRoutes(connz)::addTo)
                 .with(new MqttSessionRoutes(new MqttSessionAdmin(brokers.internal(), watch::look))::addTo)
                 .with(closedConnectionRoutes(connz)::addTo)

@@ -61,6 +61,9 @@ public record Role(List<String> allowRead, List<String> allowWrite, List<String>
     }
 
     boolean mayPublish(String user, String name) {
+        if (StationsReply.isStream(name.toLowerCase(Locale.ROOT))) {
+            return mayWrite(user, name);
+        }
         return !StationsReply.isInternal(name)
                 && (writesAll() || allows(NamePatterns.toPublish(allowWrite), denyWrite, user, name));
     }

@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.contract.DefinitionsRequest.Omission;
 import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.user.UserAdmin;
 import dev.stationmaster.metadata.NamePatterns;
+import dev.stationmaster.metadata.TopicRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -33,7 +34,11 @@ final class RabbitRoles {
     private final Map<String, Scope> scopes = new HashMap<>();
 
     /// @param inRoles what patterns are matched against
-    private record Resource(String kind, String name, String inRoles) {}
+    private record Resource(String kind, String name, String inRoles) {
+        boolean isQueue() {
+            return kind.equals("queue");
+        }
+    }
 
     /// A virtual host, with its exchanges and imported queues.
     private record Scope(String vhost, RolePrefix names, List<Resource> resources) {
@@ -59,6 +64,10 @@ final class RabbitRoles {
     private record Lists(List<String> allowed, List<String> denied) {
         Lists() {
             this(new ArrayList<>(), new ArrayList<>());
+        }
+
+        boolean isAllowed(Resource resource) {
+            return NamePatterns.matchAny(allowed, resource.inRoles());
         }
 
         boolean hasRoom(String right, List<String> patterns) {
@@ -98,6 +107,7 @@ final class RabbitRoles {
                     .filter(_ -> !permission.text("configure").equals(permission.text("write")))
                     .ifPresent(omissions::add);
             grant(permission, "write", hasOtherVhosts, write).ifPresent(omissions::add);
+            unbindable(permission, write).ifPresent(omissions::add);
         }
         for (RabbitEntry permission : entriesOf("topic_permissions", user)) {
             restrict(permission, "read", read).ifPresent(omissions::add);
@@ -121,6 +131,10 @@ final class RabbitRoles {
         Set<Resource> permitted = usable(scope, right, regex);
         if (!limit.equals(regex)) {
             permitted.retainAll(scope.matching(limit));
+        }
+        if (right.equals("write") && !reachesAllQueues(right, regex)) {
+            // In RabbitMQ, writing to a queue only binds it.
+            permitted.removeIf(resource -> resource.isQueue() && !lists.isAllowed(resource));
         }
         List<String> forbidden = scope.resources().stream()
                 .filter(resource -> !permitted.contains(resource))
@@ -147,16 +161,21 @@ final class RabbitRoles {
                 .map(Resource::inRoles)
                 .filter(name -> !name.contains("*") && !scope.leaks(name))
                 .forEach(name -> addIfSafe(name, forbidden, withNames));
+        if (right.equals("write") && NamePatterns.matchAny(withNames, "amq.topic")) {
+            // It stores the topics that name no other station.
+            addIfSafe(TopicRules.DEFAULT_STATION, forbidden, withNames);
+        }
         List<String> granted = lists.hasRoom(right, withNames) ? withNames : patterns;
         lists.allow(right, granted);
         if (granted.stream().anyMatch(scope::leaks)) {
             lists.denied().add(scope.names().reserved() + "*");
         }
 
-        List<String> lost = usable(scope, right, regex).stream()
-                .filter(resource -> !NamePatterns.matchAny(granted, resource.inRoles()))
-                .map(resource -> resource.kind() + " " + resource.name())
-                .toList();
+        List<String> lost = (right.equals("write") ? permitted : scope.matching(regex))
+                .stream()
+                        .filter(resource -> !NamePatterns.matchAny(granted, resource.inRoles()))
+                        .map(resource -> resource.kind() + " " + resource.name())
+                        .toList();
         boolean missesNewQueues = reachesAllQueues(right, regex)
                 && !NamePatterns.matchAny(granted, scope.names().prefix() + "*");
         if (isExact && lost.isEmpty() && !missesNewQueues) {
@@ -181,6 +200,27 @@ final class RabbitRoles {
                 "Review the role with stationmaster user info, and extend it with stationmaster user role; the widest pattern is "
                         + scope.names().prefix() + "*",
                 lost));
+    }
+
+    /// In RabbitMQ, binding a queue needs only `write` on it, and `read` on the exchange.
+    private Optional<Omission> unbindable(RabbitEntry permission, Lists write) {
+        Scope scope = scopeOf(permission);
+        List<String> queues = scope.matching(permission.text("write")).stream()
+                .filter(resource -> resource.isQueue() && !write.isAllowed(resource))
+                .map(resource -> "queue " + resource.name())
+                .toList();
+        boolean readsExchanges =
+                !scope.matching(permission.text("read")).stream().allMatch(Resource::isQueue);
+        return queues.isEmpty() || !readsExchanges || permission.text("write").equals(permission.text("configure"))
+                ? Optional.empty()
+                : Optional.of(new Omission(
+                        "right to bind",
+                        scope.vhost(),
+                        "of " + permission.text("user"),
+                        "Binding a queue needs the right to declare it, but configure is \""
+                                + permission.text("configure") + "\".",
+                        "If the application binds these queues, allow writing to them with stationmaster user role.",
+                        queues));
     }
 
     private static String reason(String regex, String limit, boolean isExact, boolean leaks) {
@@ -208,9 +248,7 @@ final class RabbitRoles {
     private static Set<Resource> usable(Scope scope, String right, String regex) {
         Set<Resource> usable = scope.matching(regex);
         if (reachesAllQueues(right, regex)) {
-            scope.resources().stream()
-                    .filter(resource -> resource.kind().equals("queue"))
-                    .forEach(usable::add);
+            scope.resources().stream().filter(Resource::isQueue).forEach(usable::add);
         }
         return usable;
     }

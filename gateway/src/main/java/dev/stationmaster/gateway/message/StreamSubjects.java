@@ -36,7 +36,7 @@ record StreamSubjects(String stream, List<String> patterns) {
         if (Stream.of("$", "_SM.", "_INBOX.").anyMatch(subject::startsWith)) {
             throw Refusal.invalid("Subject '" + subject + "' is reserved; publish it with a NATS client");
         }
-        if (!rights.mayPublish(subject)) {
+        if (!rights.mayWrite(subject)) {
             throw Refusal.forbidden("User " + rights.user() + " has no write permission for subject " + subject);
         }
         return subject;

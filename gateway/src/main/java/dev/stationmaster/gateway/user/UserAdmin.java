@@ -230,8 +230,9 @@ public final class UserAdmin {
     }
 
     private static void checkPattern(String pattern) {
-        if (pattern.startsWith(NamePatterns.PUBLISH_ONLY) && !TopicPattern.isTopic(pattern)) {
-            throw refused("Invalid pattern \"" + pattern + "\": publish: can only begin a pattern that allows writing");
+        if (pattern.startsWith(NamePatterns.PUBLISH_ONLY)) {
+            throw refused("Invalid pattern \"" + pattern
+                    + "\": publish: can only precede a name that is allowed for writing; a topic needs no prefix");
         } else if (TopicPattern.isTopic(pattern)) {
             TopicPattern.problem(pattern).ifPresent(problem -> {
                 throw refused("Invalid topic pattern \"" + pattern + "\": " + problem);

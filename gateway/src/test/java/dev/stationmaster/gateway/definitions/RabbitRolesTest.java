@@ -84,6 +84,17 @@ class RabbitRolesTest {
     }
 
     @Test
+    void writingToAQueueAloneDoesNotPublishToIt() {
+        Role role = roleOf(List.of(permission("/", "", "^(jobs|amq\\.topic)$", ".*")));
+
+        assertThat(role.allowWrite()).containsExactly("publish:amq.topic", "publish:mqtt");
+        assertThat(omissions).anySatisfy(omission -> {
+            assertThat(omission.reason()).startsWith("Binding a queue");
+            assertThat(omission.affected()).containsExactly("queue jobs");
+        });
+    }
+
+    @Test
     void configuringWithoutTheRightToWriteIsReported() {
         Role role = roleOf(List.of(permission("/", "^jobs$", "", "")));
 

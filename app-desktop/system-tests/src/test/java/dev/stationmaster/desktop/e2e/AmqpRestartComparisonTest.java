@@ -31,7 +31,7 @@ class AmqpRestartComparisonTest {
         try (RabbitMqServer rabbit = RabbitMqServer.start()) {
             expected = RestartRun.transcripts(new Reference(rabbit), SEEDS);
         }
-        assertThat(expected.toString()).contains("EXCLUSIVE", "AUTO_DELETE", "QUORUM", "PRIORITY", "hold m");
+        assertThat(expected.toString()).contains("EXCLUSIVE", "AUTO_DELETE", "DURABLE", "PRIORITY", "hold m");
     }
 
     @ParameterizedTest(name = "{0} nodes")

@@ -30,6 +30,10 @@ class UserChangesTest {
             assertThat(succeeds(cluster, "user", "role", "old", "--dry-run", "--read=plant/a/#", "--write=readings"))
                     .contains("binding of queue readings to amq.topic with key plant.#")
                     .doesNotContain("dead-letter");
+            succeeds(
+                    cluster, "user", "role", "old", "--read=plant/a/#,plant/b/#,readings,later,amq.topic", "--write=*");
+            assertThat(succeeds(cluster, "user", "role", "old", "--dry-run", "--read=plant/a/#", "--write=*"))
+                    .contains("binding of queue readings");
             Product.Result refused = cluster.run("user", "rm", "old");
             assertThat(refused.exit()).isNotZero();
             assertThat(refused.out() + refused.err())

@@ -29,9 +29,9 @@ final class RestartScenario implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Duration RETRY_BACKOFF = Duration.ofMillis(100);
 
+    /// RabbitMQ's quorum queues refuse requests for an unknown time after a crash.
     private enum Kind {
         DURABLE(Map.of()),
-        QUORUM(Map.of("x-queue-type", "quorum")),
         PRIORITY(Map.of("x-max-priority", 3)),
         EXCLUSIVE(Map.of()),
         AUTO_DELETE(Map.of());
@@ -168,10 +168,9 @@ final class RestartScenario implements AutoCloseable {
     }
 
     private void publish(Channel channel, String target, String key) throws Exception {
-        boolean hasPriority = queues.stream().noneMatch(queue -> queue.kind() == Kind.QUORUM);
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                 .deliveryMode(2)
-                .priority(hasPriority ? random.nextInt(4) : 0)
+                .priority(random.nextInt(4))
                 .build();
         channel.basicPublish(target, key, properties, ("m" + ++published).getBytes(UTF_8));
         transcript.add("m" + published + " to " + target + key

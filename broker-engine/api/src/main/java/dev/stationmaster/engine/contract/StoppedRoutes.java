@@ -11,7 +11,7 @@ public record StoppedRoutes(List<Route> routes, int total) {
     /// Returns the routes that are stopped now.
     public static final String CURRENT = "$SM.API.AMQP.STOPPED_ROUTES";
 
-    /// Takes a [Change], and returns the routes that it would stop, for some or all of their messages.
+    /// Takes a [Change], and returns the routes that it may stop, for some or all of their messages.
     public static final String PREVIEW = "$SM.API.AMQP.STOPPED_ROUTES_PREVIEW";
 
     public static final int ROUTES_MAX = 200;

@@ -190,9 +190,11 @@ public final class RolePermissions implements Permissions {
         return allows(right, name(right, subject)) && onStream(right, subject);
     }
 
+    /// Unlike a station, a NATS stream or bucket can be purged by a message, so publishing to it counts as writing.
     private boolean onStream(Right right, String subject) {
         StreamRef stream = directory.streamFor(subject);
-        return stream == null || has(right, stream.name());
+        return stream == null
+                || has(right == Right.PUBLISH && stream.station().isEmpty() ? Right.WRITE : right, stream.name());
     }
 
     /// Null for what is closed. Other people's inboxes are opened by a pattern that says so, not by `*`.

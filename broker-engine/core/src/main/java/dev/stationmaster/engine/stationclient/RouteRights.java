@@ -4,6 +4,7 @@ import dev.stationmaster.engine.auth.Right;
 import dev.stationmaster.engine.auth.RolePermissions;
 import dev.stationmaster.engine.contract.StoppedRoutes;
 import dev.stationmaster.engine.meta.UserRef;
+import dev.stationmaster.metadata.NamePatterns;
 import dev.stationmaster.metadata.TopicRules;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,8 @@ public final class RouteRights {
         SOME,
         ALL
     }
+
+    private static final RouteRights UNRESTRICTED = new RouteRights(Optional.empty());
 
     private final Optional<RolePermissions> role;
     private final TopicRules readable;
@@ -52,9 +55,40 @@ public final class RouteRights {
     }
 
     /// @param name of a station or an exchange; empty if each message has its own
-    public Extent toPublish(Optional<String> name) {
-        return role.map(present -> name.map(known -> present.has(Right.PUBLISH, known) ? Extent.ALL : Extent.NONE)
-                        .orElse(present.user().allowWrite().isEmpty() ? Extent.NONE : Extent.SOME))
-                .orElse(Extent.ALL);
+    /// @param carriesTopics whether it is `amq.topic`, to which a role with topic patterns cannot route
+    public Extent toPublish(Optional<String> name, boolean carriesTopics) {
+        if (role.isEmpty()) {
+            return Extent.ALL;
+        }
+        RolePermissions present = role.get();
+        if (name.isPresent()) {
+            boolean isLimited =
+                    carriesTopics && present.topics(Right.PUBLISH, "").hasTopicPatterns();
+            return present.has(Right.PUBLISH, name.get()) && !isLimited ? Extent.ALL : Extent.NONE;
+        }
+        if (includes(UNRESTRICTED, false)) {
+            return Extent.ALL;
+        }
+        return present.user().allowWrite().isEmpty() ? Extent.NONE : Extent.SOME;
+    }
+
+    /// Whether its lists are known to allow all that the other's do.
+    ///
+    /// @param reading false for publishing
+    public boolean includes(RouteRights other, boolean reading) {
+        return NamePatterns.includes(allowed(reading), other.allowed(reading))
+                && other.denied(reading).containsAll(denied(reading));
+    }
+
+    private List<String> allowed(boolean reading) {
+        return role.map(RolePermissions::user)
+                .map(user -> reading ? user.allowRead() : NamePatterns.toPublish(user.allowWrite()))
+                .orElse(List.of("*"));
+    }
+
+    private List<String> denied(boolean reading) {
+        return role.map(RolePermissions::user)
+                .map(user -> reading ? user.denyRead() : user.denyWrite())
+                .orElse(List.of());
     }
 }

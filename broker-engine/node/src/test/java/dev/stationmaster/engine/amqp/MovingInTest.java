@@ -23,6 +23,7 @@ import io.nats.client.PullSubscribeOptions;
 import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.StorageType;
 import io.nats.client.api.StreamConfiguration;
+import io.nats.client.impl.Headers;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -106,7 +107,7 @@ class MovingInTest {
 
     @Test
     void aUserWhoMayOnlyPublishChangesNothingElse() throws Exception {
-        cluster.addUser("sensor", List.of(), List.of("publish:inbox*"));
+        cluster.addUser("sensor", List.of("inbox-all"), List.of("publish:inbox*"));
         try (Connection owner = Clients.connect(cluster, 1, ROOT);
                 Connection sensor = Clients.connect(cluster, 1, "sensor");
                 GrpcStationClient grpc = new GrpcStationClient(
@@ -126,6 +127,7 @@ class MovingInTest {
             assertThat(Stream.<ThrowingCallable>of(
                             () -> sensor.createChannel().queuePurge("inbox"),
                             () -> sensor.createChannel().queueDelete("inbox"),
+                            () -> sensor.createChannel().queueUnbind("inbox", "inbox-all", ""),
                             () -> sensor.createChannel().exchangeDelete("inbox-all"),
                             () -> sensor.createChannel().exchangeDeclare("inbox-new", "fanout"),
                             () -> Clients.declare(sensor.createChannel(), "inbox-new"),
@@ -135,7 +137,19 @@ class MovingInTest {
             assertThat(grpc.publish("inbox-new", new byte[0], Map.of())).hasToString("NOT_ALLOWED");
             assertThatThrownBy(() -> nats.jetStreamManagement().purgeStream("inbox$1"))
                     .hasMessageContaining("may not");
-            assertThat(Clients.drain(admin, "inbox")).containsExactly("queue", "exchange", "grpc", "nats");
+            JetStreamManagement streams = cluster.nats().jetStreamManagement();
+            streams.addStream(StreamConfiguration.builder()
+                    .name("inbox-log")
+                    .allowRollup(true)
+                    .build());
+            cluster.nats().jetStream().publish("inbox-log", Clients.bytes("kept"));
+            for (String subject : List.of("inbox-log", "inbox$1.final")) {
+                nats.publish(subject, new Headers().add("Nats-Rollup", "all"), Clients.bytes("rollup"));
+            }
+            nats.jetStream().publish("inbox$1.final", Clients.bytes("last"));
+            assertThat(streams.getStreamInfo("inbox-log").getStreamState().getLastSequence())
+                    .isOne();
+            assertThat(Clients.drain(admin, "inbox")).containsExactly("queue", "exchange", "grpc", "nats", "last");
         }
     }
 

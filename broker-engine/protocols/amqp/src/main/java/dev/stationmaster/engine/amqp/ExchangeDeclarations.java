@@ -159,9 +159,9 @@ final class ExchangeDeclarations {
         rights.requireRead(Rights.EXCHANGE, binding.source());
         if (binding.isToExchange()) {
             requireNotDefault(binding.destination());
-            rights.requireSend(Rights.EXCHANGE, binding.destination());
+            rights.requireWrite(Rights.EXCHANGE, binding.destination());
         } else {
-            rights.requireSend(
+            rights.requireWrite(
                     Rights.STATION,
                     services.router().addressOf(binding.destination()).station());
         }

@@ -57,7 +57,7 @@ record Rights(StationClient client) {
 
     void requireWrite(String kind, String name) {
         requireSend(kind, name);
-        require(mayWrite(kind, name), "declare, purge or delete", kind, name);
+        require(mayWrite(kind, name), "declare, bind, purge or delete", kind, name);
     }
 
     void requireSend(String kind, String name) {

@@ -48,10 +48,14 @@ final class RouteAudit {
 
     StoppedRoutes preview(StoppedRoutes.Change change) {
         RouteRights planned = RouteRights.planned(services.node(), change);
-        return report(route -> route.users().anyMatch(change.user()::equals)
-                && route.allowedBy(user -> user.equals(change.user()) ? planned : rightsOf(user))
-                                .compareTo(route.allowedBy(this::rightsOf))
-                        < 0);
+        RouteRights present = rightsOf(change.user());
+        return report(route -> {
+            if (!route.users().anyMatch(change.user()::equals) || route.extent().apply(present) == Extent.NONE) {
+                return false;
+            }
+            Extent after = route.allowedBy(user -> user.equals(change.user()) ? planned : rightsOf(user));
+            return after == Extent.NONE || (after == Extent.SOME && !planned.includes(present, route.key() != null));
+        });
     }
 
     private RouteRights rightsOf(String user) {
@@ -119,7 +123,11 @@ final class RouteAudit {
                                     .station())
                     : Optional.of(VirtualHost.nameInRoles(host.qualify(VirtualHost.localName(exchange))));
             return new Route(
-                    queue.name(), queue.station(), null, queue.declarer().users(), user -> user.toPublish(target));
+                    queue.name(),
+                    queue.station(),
+                    null,
+                    queue.declarer().users(),
+                    user -> user.toPublish(target, host.qualify(exchange).equals(Exchange.TOPICS)));
         });
     }
 }
