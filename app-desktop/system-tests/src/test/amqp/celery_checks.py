@@ -2,6 +2,7 @@
 
 import contextlib
 import itertools
+import multiprocessing
 import os
 import subprocess
 import sys
@@ -106,18 +107,22 @@ def quorum():
         check_countdown_and_retry()
 
 
+def use_worker():
+    expect("result", add.delay(2, 3).get(TIMEOUT), 5)
+    answered = any(app.control.ping([f"{QUEUE}@test"], timeout=1) for _ in range(TIMEOUT))
+    expect("the worker answers a ping", answered, True)
+
+
 def crashes():
     """Prints a line whenever the worker has run a task. The caller restarts the broker and answers with a line."""
     with worker() as process:
         while True:
-            # A new producer, since only the worker's recovery is checked.
-            with Celery(broker=os.environ["CHECK_URL"], backend="rpc://") as producer:
-                name = f"{QUEUE}@test"
-                deadline = time.monotonic() + TIMEOUT
-                while not producer.control.ping([name], timeout=1):
-                    expect("exit code of the worker", process.poll(), None)
-                    expect("the worker responds in time", time.monotonic() < deadline, True)
-                expect("result", producer.send_task("add", (2, 3), queue=QUEUE).get(TIMEOUT), 5)
+            # In a new process, since only the worker's recovery is checked.
+            producer = multiprocessing.Process(target=use_worker)
+            producer.start()
+            producer.join()
+            expect("exit code of the worker", process.poll(), None)
+            expect("exit code of the producer", producer.exitcode, 0)
             print("worker is ready", flush=True)
             if not sys.stdin.readline():
                 return

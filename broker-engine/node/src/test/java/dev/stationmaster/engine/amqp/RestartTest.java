@@ -140,6 +140,28 @@ class RestartTest {
         }
     }
 
+    @Test
+    void anAutoDeleteExchangeThatWasDeclaredAgainCanBeBoundAfterItsOldQueueHasGone(@TempDir Path folder)
+            throws Exception {
+        try (ProtocolCluster cluster = ProtocolCluster.start(folder, 1);
+                Connection before = Clients.connect(cluster, 1, ROOT);
+                Connection after = Clients.connect(cluster, 1, ROOT)) {
+            Channel old = before.createChannel();
+            declareTemporaries(old);
+            Channel channel = Clients.confirming(after);
+            channel.exchangeDeclare("fanout", "fanout", false, true, null);
+            old.queueDelete("instance");
+
+            channel.queueBind("replies", "fanout", "");
+            Clients.publish(channel, "fanout", "", "routed");
+
+            assertThat(Clients.drain(channel, "replies")).containsExactly("routed");
+            channel.queueUnbind("replies", "fanout", "");
+            assertThat(Clients.outcomeOf(() -> channel.queueBind("replies", "fanout", "")))
+                    .startsWith("404");
+        }
+    }
+
     private static void declareTemporaries(Channel channel) throws Exception {
         channel.queueDeclare("replies", false, false, true, null);
         channel.exchangeDeclare("fanout", "fanout", false, true, null);

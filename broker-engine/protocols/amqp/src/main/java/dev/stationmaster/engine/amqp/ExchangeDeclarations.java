@@ -8,6 +8,7 @@ import dev.stationmaster.engine.stationclient.StationClient;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// One connection's requests about exchanges and bindings, with its user's rights. Thread-safe; the methods block.
 final class ExchangeDeclarations {
@@ -22,6 +23,10 @@ final class ExchangeDeclarations {
     private final QueueDeclarations queues;
     private final Rights rights;
     private final String user;
+
+    /// The auto-delete exchanges that this connection has declared again, and not bound yet. After a restart, the
+    /// deletion of its earlier queue can remove one between the two requests.
+    private final Map<String, Exchange> awaitingBinding = new ConcurrentHashMap<>();
 
     ExchangeDeclarations(AmqpServices services, StationClient client, QueueDeclarations queues) {
         this.services = services;
@@ -57,6 +62,9 @@ final class ExchangeDeclarations {
             Optional<Exchange> current = topology.exchange(name);
             if (current.isPresent()) {
                 QueueDeclarations.requireEquivalent("exchange", name, settingsOf(wanted), settingsOf(current.get()));
+                if (wanted.isAutoDelete() && awaitingBinding.size() < EXCHANGES_MAX) {
+                    awaitingBinding.put(name, wanted);
+                }
                 return;
             }
             Rights.requireUnreserved("exchange", name);
@@ -95,6 +103,7 @@ final class ExchangeDeclarations {
         if (request.getIfUnused() && topology.bindingsFrom(name).isPresent()) {
             throw AmqpException.precondition("exchange '" + name + "' is in use: it has bindings");
         }
+        awaitingBinding.remove(name);
         services.store().deleteExchange(name);
     }
 
@@ -108,7 +117,7 @@ final class ExchangeDeclarations {
 
     void bind(Binding binding) {
         requireRights(binding);
-        Exchange source = existing(binding.source());
+        Exchange source = sourceOf(binding);
         if (binding.isToExchange()) {
             existing(binding.destination());
         } else if (queues.existing(binding.destination()).address().isGroupOnly()) {
@@ -128,6 +137,18 @@ final class ExchangeDeclarations {
         if (current.filter(stored -> stored.users().equals(users)).isEmpty()) {
             services.store().put(binding.with(users));
         }
+        if (source.isAutoDelete() && topology.exchange(source.name()).isEmpty()) {
+            // It lost its last other binding meanwhile.
+            services.store().tryCreate(source);
+        }
+    }
+
+    private Exchange sourceOf(Binding binding) {
+        String name = binding.source();
+        Optional<Exchange> declared = Optional.ofNullable(awaitingBinding.remove(name));
+        return topology.exchange(name)
+                .or(() -> declared.filter(_ -> rights.mayWrite(Rights.EXCHANGE, name)))
+                .orElseThrow(() -> AmqpException.notFound("exchange", name));
     }
 
     static void checkArguments(Exchange source, FieldTable arguments) {
@@ -147,6 +168,7 @@ final class ExchangeDeclarations {
     /// Like RabbitMQ, succeeds if the binding does not exist.
     void unbind(Binding binding) {
         requireRights(binding);
+        awaitingBinding.remove(binding.source());
         if (!binding.isToExchange()) {
             topology.queue(binding.destination()).ifPresent(queues::requireUnlocked);
         }

@@ -5,12 +5,12 @@ import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationServices;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// Writes exchanges, queues and bindings. A write returns when the [Topology] of every reachable node has it.
 /// Thread-safe; the methods block.
@@ -95,15 +95,26 @@ final class TopologyStore {
     void delete(List<Binding> bindings) {
         for (List<Binding> next = bindings; !next.isEmpty(); ) {
             deleteRecords(next.stream().map(TopologyFormat::keyOf).toList());
-            Set<String> unused = next.stream()
+            List<Exchange> unused = next.stream()
                     .map(Binding::source)
-                    .filter(source -> topology.exchange(source)
-                                    .filter(Exchange::isAutoDelete)
-                                    .isPresent()
-                            && topology.bindingsFrom(source).isEmpty())
-                    .collect(Collectors.toSet());
-            deleteRecords(unused.stream().map(TopologyFormat::exchangeKey).toList());
-            next = bindingsWhere(binding -> binding.isToExchange() && unused.contains(binding.destination()));
+                    .distinct()
+                    .flatMap(source -> topology.exchange(source).stream())
+                    .filter(source -> source.isAutoDelete()
+                            && topology.bindingsFrom(source.name()).isEmpty())
+                    .toList();
+            deleteRecords(unused.stream()
+                    .map(exchange -> TopologyFormat.exchangeKey(exchange.name()))
+                    .toList());
+            Set<String> deleted = new HashSet<>();
+            for (Exchange exchange : unused) {
+                if (topology.bindingsFrom(exchange.name()).isPresent()) {
+                    // A client has bound it meanwhile.
+                    tryCreate(exchange);
+                } else {
+                    deleted.add(exchange.name());
+                }
+            }
+            next = bindingsWhere(binding -> binding.isToExchange() && deleted.contains(binding.destination()));
         }
     }
 
