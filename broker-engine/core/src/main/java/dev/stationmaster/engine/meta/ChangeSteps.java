@@ -64,10 +64,16 @@ final class ChangeSteps {
 
     private CompletableFuture<Outcome> untilTaken(Consumer<OutcomeHandler> propose) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        propose.accept(outcome::complete);
+        propose.accept(taken -> outcome.complete(isBeingDeleted(taken) ? new Outcome.Refused(UNAVAILABLE) : taken));
         return outcome.thenCompose(taken -> isUnavailable(taken) && System.nanoTime() - startTicks < patience.toNanos()
                 ? CompletableFuture.runAsync(() -> {}, LATER).thenCompose(nothing -> untilTaken(propose))
                 : CompletableFuture.completedFuture(taken));
+    }
+
+    /// Its code would tell the caller that the station exists.
+    private static boolean isBeingDeleted(Outcome outcome) {
+        return outcome instanceof Outcome.Refused(JetStreamError error)
+                && error.description().endsWith(MetaState.BEING_DELETED);
     }
 
     private static boolean isUnavailable(Outcome outcome) {

@@ -157,6 +157,9 @@ final class MetaState {
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             Topology topology) {}
 
+    /// Ends the refusal to create a station whose deletion is not complete.
+    static final String BEING_DELETED = " is being deleted, try again in a moment";
+
     /// Another update of the stream is under way; who asks again in a moment may begin.
     static final JetStreamError BEING_CHANGED =
             new JetStreamError(503, 10008, "the stream is being changed by another request, try again in a moment");
@@ -275,8 +278,7 @@ final class MetaState {
         Owner existing = stationsByName.get(create.name());
         if (existing != null) {
             return existing.phase() == Phase.DELETING
-                    ? new Answer.Refused(new JetStreamError(
-                            400, 10058, "station " + create.name() + " is being deleted, try again in a moment"))
+                    ? new Answer.Refused(new JetStreamError(400, 10058, "station " + create.name() + BEING_DELETED))
                     : new Answer.Of(existing, true);
         }
         if (topology.accepting(create.groups()).isEmpty()) {

@@ -57,7 +57,7 @@ class NameChangesTest {
         return electing.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
     }
 
-    private void apply(byte[] command, OutcomeHandler handler) {
+    private synchronized void apply(byte[] command, OutcomeHandler handler) {
         if (elects()) {
             handler.onOutcome(new Outcome.Unknown(true, "the group has no leader"));
             return;
@@ -116,6 +116,23 @@ class NameChangesTest {
                 .isInstanceOf(MetaClient.Result.Done.class);
         electing.set(3);
         assertThat(changes.deleteStation("s").join()).isInstanceOf(MetaClient.Result.Done.class);
+    }
+
+    @Test
+    void aCreationWaitsForTheInterruptedDeletionOfItsName() {
+        StationRef.Settings settings = StationPlan.automatic();
+        List<StreamConfig> streams = StationPlan.streams("s", settings);
+        changes.createStation("s", settings, streams, "root").join();
+        long id = ((MetaState.Answer.Of) state.apply(new MetaCommand.Delete("s", true), groupTimeNanos))
+                .owner()
+                .id();
+
+        assertThat(hasty.createStation("s", settings, streams, "root").join())
+                .isEqualTo(new MetaClient.Result.Failed<>(JetStreamErrors.JETSTREAM_SYSTEM_TEMPORARILY_UNAVAILABLE));
+        var waiting = changes.createStation("s", settings, streams, "root");
+        apply(MetaCodec.encode(new MetaCommand.ForgetStation(id)), _ -> {});
+
+        assertThat(waiting.join()).isInstanceOf(MetaClient.Result.Done.class);
     }
 
     @Test
