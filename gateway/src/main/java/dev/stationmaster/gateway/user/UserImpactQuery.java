@@ -26,9 +26,9 @@ public record UserImpactQuery(UserAdmin users, StationAdmin stations) {
     public UserImpact ofDeletion(String name) {
         String user = users.get(name).name();
         List<String> effects = new ArrayList<>();
-        boolean isComplete = addRoutes(user, Role.NOTHING, effects)
-                & addSchedules(user, effects)
-                & addSessions(user, "can no longer be resumed.", effects);
+        boolean isComplete = addRoutes(user, Role.NOTHING, effects);
+        isComplete &= addSchedules(user, effects);
+        isComplete &= addSessions(user, "can no longer be resumed.", effects);
         return new UserImpact(effects, isComplete);
     }
 
