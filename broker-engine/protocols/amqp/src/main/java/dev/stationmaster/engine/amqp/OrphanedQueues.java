@@ -41,15 +41,20 @@ record OrphanedQueues(AmqpServices services) {
         }
     }
 
-    /// Prepares the declaration of an existing queue: deletes the user's exclusive queue whose connection has ended
-    /// with its node, and keeps an auto-delete queue without consumers for its next one.
+    /// Prepares the declaration of an existing queue: deletes an exclusive queue whose connection has closed here, or
+    /// the user's own that was lost with its node, and keeps an auto-delete queue for its next consumer.
     ///
     /// @return whether the queue's record is outdated now
     boolean tryReclaim(Queue queue, String user) {
         if (queue.settings().isExclusive()) {
-            return isOrphaned(queue)
-                    && queue.declarer().user().equals(user)
-                    && services.queues().deleteIf(queue.name(), queue::equals);
+            boolean isFree = services.queues().isReleased(queue)
+                    || (isOrphaned(queue) && queue.declarer().user().equals(user));
+            if (isFree && !services.queues().deleteIf(queue.name(), queue::equals)) {
+                // Clients retry after this error, but not after being told that the queue is locked.
+                throw BlockingCalls.unavailable(
+                        "queue '" + queue.name() + "' of a closed connection is not deleted yet");
+            }
+            return isFree;
         }
         boolean wouldBeSwept =
                 queue.state() == Queue.State.CONSUMED || (queue.settings().isTemporary() && isOrphaned(queue));

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 
 /// One connection's requests about queues, with its user's rights. Thread-safe; the methods block unless they say
 /// otherwise.
@@ -290,11 +289,10 @@ final class QueueDeclarations {
     }
 
     void deleteExclusiveQueues() {
-        Predicate<Queue> isOwn = queue -> queue.isExclusiveTo(connection);
-        services.topology().queues().stream()
-                .filter(isOwn)
-                .toList()
-                .forEach(queue -> services.queues().deleteEventually(queue.name(), isOwn));
+        services.queues()
+                .release(services.topology().queues().stream()
+                        .filter(queue -> queue.isExclusiveTo(connection))
+                        .toList());
     }
 
     private Status statusOf(Queue queue) {

@@ -7,7 +7,10 @@ import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationServices;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -25,6 +28,15 @@ final class QueueLifecycle {
     private final StationClient node;
     private final StationServices stations;
     private final String process;
+
+    /// The exclusive queues of this process's closed connections, until they are deleted.
+    private final Set<Ownership> released = ConcurrentHashMap.newKeySet();
+
+    private record Ownership(String queue, String connection) {
+        static Ownership of(Queue queue) {
+            return new Ownership(queue.name(), queue.declarer().connection());
+        }
+    }
 
     /// @param node has all rights
     QueueLifecycle(Topology topology, TopologyStore store, StationClient node, StationServices stations) {
@@ -194,11 +206,23 @@ final class QueueLifecycle {
         }
     }
 
-    /// As [#deleteIf], and after a failure tries again in the background: for what the sweep would not notice.
-    void deleteEventually(String name, Predicate<Queue> condition) {
-        if (!deleteIf(name, condition)) {
-            Runnable retry =
-                    () -> Thread.ofVirtual().name("amqp-deletion").start(() -> deleteEventually(name, condition));
+    /// Deletes the exclusive queues of a connection that has closed.
+    void release(List<Queue> queues) {
+        List<Ownership> owned = queues.stream().map(Ownership::of).toList();
+        released.addAll(owned);
+        owned.forEach(this::deleteEventually);
+    }
+
+    boolean isReleased(Queue queue) {
+        return released.contains(Ownership.of(queue));
+    }
+
+    /// After a failure it tries again in the background, because the sweep would not notice the queue.
+    private void deleteEventually(Ownership owned) {
+        if (deleteIf(owned.queue(), queue -> queue.isExclusiveTo(owned.connection()))) {
+            released.remove(owned);
+        } else {
+            Runnable retry = () -> Thread.ofVirtual().name("amqp-deletion").start(() -> deleteEventually(owned));
             stations.scheduler().schedule(retry, RETRY_SECONDS, TimeUnit.SECONDS);
         }
     }
