@@ -370,7 +370,8 @@ public final class Member {
     /// One unit of credit is reserved for it.
     private void accept(Delivery delivery, StationMessage message) {
         unsettled.put(positionOf(delivery), delivery);
-        Poll current = hasLeft ? null : poll;
+        // A poll that was repeated for a slow leader can get two messages, and takes only the first.
+        Poll current = hasLeft || poll == null || poll.isDelivered ? null : poll;
         if (current == null && !isPulling) {
             credit.add(1, -1);
             delivery.release();

@@ -216,6 +216,25 @@ class StationClientTest {
     }
 
     @Test
+    void aPollThatIsRepeatedForASlowLeaderDeliversOneMessage() throws Exception {
+        cluster.createStation("slow", 1);
+        second.await(client -> client.admin().declareGroup("slow", GroupSpec.of("g")));
+        Member member = second.await(client -> client.join("slow", "g", client.newCredit(0), second));
+        first.publish("slow", "a");
+        first.publish("slow", "b");
+
+        assertThat(second.<Boolean>await(_ -> {
+                    var found = member.poll();
+                    member.onPolled(false, false);
+                    return found;
+                }))
+                .isTrue();
+
+        assertThat(second.<Boolean>await(_ -> member.poll())).isTrue();
+        assertThat(second.ackNext(2)).containsExactly("a", "b");
+    }
+
+    @Test
     void aMemberHearsThatItsGroupWasDeleted() throws Exception {
         cluster.createStation("ending", 1);
         second.join("ending", GroupSpec.of("g"), second.credit(1));
