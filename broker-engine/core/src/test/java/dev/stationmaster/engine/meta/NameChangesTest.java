@@ -127,7 +127,7 @@ class NameChangesTest {
                 .owner()
                 .id();
 
-        assertThat(hasty.createStation("s", settings, streams, "root").join())
+        assertThat(once.createStation("s", settings, streams, "root").join())
                 .isEqualTo(new MetaClient.Result.Failed<>(JetStreamErrors.JETSTREAM_SYSTEM_TEMPORARILY_UNAVAILABLE));
         var waiting = changes.createStation("s", settings, streams, "root");
         apply(MetaCodec.encode(new MetaCommand.ForgetStation(id)), _ -> {});
