@@ -309,10 +309,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     }
 
     private void skipLost(long sequence) {
-        // A node that has just started can lead before it knows the feature level, which a ledger proves.
-        ConsumerView replicated = isReplicated() ? partition.consumer(name()) : null;
-        if (replicated != null
-                && (replicated.ledger() != null || context.features().allows(ConsumerLedger.FEATURE_LEVEL))) {
+        if (isReplicated() && context.features().allows(ConsumerLedger.FEATURE_LEVEL)) {
             // Precedes the progress record, in which the message looks acknowledged.
             context.propose(new PartitionCommand.SkipLost(partition.streamId(), name(), sequence), _ -> {});
         }

@@ -50,6 +50,8 @@ public final class StreamDelivery {
 
     /// Opens a desk for each replicated consumer, and copies what the stream copies.
     public void open() {
+        // A node that has just started can lead a stream before it has applied the meta group's feature level.
+        context().features().raiseTo(partition.provenFeatureLevel());
         deliveryRecorder.open();
         copies.follow();
         if (!partition.consumers().isEmpty()) {

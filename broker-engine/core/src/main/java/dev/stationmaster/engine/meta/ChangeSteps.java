@@ -70,7 +70,7 @@ final class ChangeSteps {
                 : CompletableFuture.completedFuture(taken));
     }
 
-    /// Its code would tell the caller that the station exists.
+    /// Its code would tell the caller that the station or stream exists.
     private static boolean isBeingDeleted(Outcome outcome) {
         return outcome instanceof Outcome.Refused(JetStreamError error)
                 && error.description().endsWith(MetaState.BEING_DELETED);

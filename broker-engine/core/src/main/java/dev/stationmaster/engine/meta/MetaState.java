@@ -157,7 +157,7 @@ final class MetaState {
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             Topology topology) {}
 
-    /// Ends the refusal to create a station whose deletion is not complete.
+    /// Ends the refusal to create a station or stream whose deletion is not complete.
     static final String BEING_DELETED = " is being deleted, try again in a moment";
 
     /// Another update of the stream is under way; who asks again in a moment may begin.
@@ -256,7 +256,10 @@ final class MetaState {
         StreamConfig config = create.config();
         Owner existing = streamsByName.get(config.name());
         if (existing != null) {
-            return existing.phase() == Phase.DELETING || existing.isStation()
+            if (existing.phase() == Phase.DELETING) {
+                return new Answer.Refused(new JetStreamError(400, 10058, "stream " + config.name() + BEING_DELETED));
+            }
+            return existing.isStation()
                     ? new Answer.Refused(JetStreamErrors.STREAM_NAME_ALREADY_IN_USE_WITH_A_DIFFERENT)
                     : new Answer.Of(existing, true);
         }

@@ -490,6 +490,11 @@ public final class Partition implements PartitionView {
     }
 
     @Override
+    public int provenFeatureLevel() {
+        return ledgers.provenFeatureLevel();
+    }
+
+    @Override
     public long backlogThrough(String consumer, long sequence) {
         ConsumerEntry entry = consumers.find(consumer);
         return entry == null ? 0 : backlogs.countThrough(entry, sequence);

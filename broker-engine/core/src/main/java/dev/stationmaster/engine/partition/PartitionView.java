@@ -3,6 +3,7 @@ package dev.stationmaster.engine.partition;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerStart;
+import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.sequence.SequenceSet;
@@ -151,6 +152,11 @@ public interface PartitionView {
     /// What tells this stream from others that have had its name; an archive keeps it.
     default String identity() {
         return Long.toString(createdNanos(), Character.MAX_RADIX);
+    }
+
+    /// A feature level that the cluster must have reached, or the stream could not have this state.
+    default int provenFeatureLevel() {
+        return FeatureLevel.BASE;
     }
 
     /// What an archive of the stream begins with.

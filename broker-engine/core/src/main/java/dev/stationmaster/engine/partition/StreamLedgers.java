@@ -4,6 +4,7 @@ import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerState;
 import dev.stationmaster.engine.consumer.DispositionRecord;
+import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.sequence.SequenceSet;
@@ -45,6 +46,17 @@ final class StreamLedgers implements RemovalObserver {
     void setRecordsDispositions(boolean records) {
         recordsDispositions = records;
         consumers.all().forEach(consumer -> maybeStartDispositions(consumer.state()));
+    }
+
+    /// See [PartitionView#provenFeatureLevel].
+    int provenFeatureLevel() {
+        for (ConsumerEntry consumer : consumers.all()) {
+            ConsumerLedger ledger = consumer.ledger();
+            if (ledger != null && ledger.dispositions() != null) {
+                return Disposition.FEATURE_LEVEL;
+            }
+        }
+        return stream.recordsRemovals() ? ConsumerLedger.FEATURE_LEVEL : FeatureLevel.BASE;
     }
 
     private void maybeStartDispositions(ConsumerState consumer) {

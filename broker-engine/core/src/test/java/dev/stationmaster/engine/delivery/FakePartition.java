@@ -36,6 +36,8 @@ public final class FakePartition implements PartitionView {
     /// How many messages were read whole.
     int loads;
 
+    int provenFeatureLevel = 1;
+
     private long lastSequence;
     private long lastTime;
 
@@ -43,6 +45,11 @@ public final class FakePartition implements PartitionView {
         this.id = id;
         this.config = config;
         this.created = created;
+    }
+
+    @Override
+    public int provenFeatureLevel() {
+        return provenFeatureLevel;
     }
 
     long append(long time, String subject, byte[] headers, byte[] payload) {

@@ -119,6 +119,16 @@ class NameChangesTest {
     }
 
     @Test
+    void aStreamThatIsBeingDeletedDoesNotCountAsExisting() {
+        StreamConfig config = StreamConfig.of("A", List.of("a"));
+        changes.createStream(config).join();
+        state.apply(new MetaCommand.Delete("A", false), groupTimeNanos);
+
+        assertThat(once.createStream(config).join())
+                .isEqualTo(new MetaClient.Result.Failed<>(JetStreamErrors.JETSTREAM_SYSTEM_TEMPORARILY_UNAVAILABLE));
+    }
+
+    @Test
     void aCreationWaitsForTheInterruptedDeletionOfItsName() {
         StationRef.Settings settings = StationPlan.automatic();
         List<StreamConfig> streams = StationPlan.streams("s", settings);

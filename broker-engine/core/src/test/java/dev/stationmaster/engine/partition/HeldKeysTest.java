@@ -81,6 +81,13 @@ class HeldKeysTest {
     }
 
     @Test
+    void theLedgerProvesTheFeatureLevel() {
+        assertThat(partition.provenFeatureLevel()).isEqualTo(6);
+        partition.ledgers().setRecordsDispositions(true);
+        assertThat(partition.provenFeatureLevel()).isEqualTo(7);
+    }
+
+    @Test
     void belowTheLevelOfDispositionsAResetEndsTheHolds() {
         partition.moveConsumer("g", ConsumerPosition.after(0));
 

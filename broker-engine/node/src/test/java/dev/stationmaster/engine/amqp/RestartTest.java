@@ -162,6 +162,26 @@ class RestartTest {
         }
     }
 
+    @Test
+    void anAutoDeleteExchangeThatWasDeclaredAgainKeepsTheBindingsToIt(@TempDir Path folder) throws Exception {
+        try (ProtocolCluster cluster = ProtocolCluster.start(folder, 1);
+                Connection before = Clients.connect(cluster, 1, ROOT);
+                Connection after = Clients.connect(cluster, 1, ROOT)) {
+            Channel old = before.createChannel();
+            declareTemporaries(old);
+            Channel channel = Clients.confirming(after);
+            channel.exchangeDeclare("front", "fanout", true);
+            channel.exchangeDeclare("fanout", "fanout", false, true, null);
+            channel.exchangeBind("fanout", "front", "");
+            old.queueDelete("instance");
+
+            channel.queueBind("replies", "fanout", "");
+            Clients.publish(channel, "front", "", "routed");
+
+            assertThat(Clients.drain(channel, "replies")).containsExactly("routed");
+        }
+    }
+
     private static void declareTemporaries(Channel channel) throws Exception {
         channel.queueDeclare("replies", false, false, true, null);
         channel.exchangeDeclare("fanout", "fanout", false, true, null);

@@ -26,7 +26,7 @@ public final class FeatureLevel {
         return current.get() >= level;
     }
 
-    /// Called when the meta group has applied or restored the level.
+    /// Called when the meta group has applied or restored the level, or the state of a stream proves it.
     public void raiseTo(int level) {
         current.accumulateAndGet(level, Math::max);
     }

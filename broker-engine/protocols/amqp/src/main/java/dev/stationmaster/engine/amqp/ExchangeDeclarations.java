@@ -7,8 +7,10 @@ import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.StationClient;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /// One connection's requests about exchanges and bindings, with its user's rights. Thread-safe; the methods block.
 final class ExchangeDeclarations {
@@ -26,7 +28,10 @@ final class ExchangeDeclarations {
 
     /// The auto-delete exchanges that this connection has declared again, and not bound yet. After a restart, the
     /// deletion of its earlier queue can remove one between the two requests.
-    private final Map<String, Exchange> awaitingBinding = new ConcurrentHashMap<>();
+    private final Map<String, Redeclared> awaitingBinding = new ConcurrentHashMap<>();
+
+    /// @param incoming the bindings to the exchange that this connection has declared since, which go with it
+    private record Redeclared(Exchange exchange, Set<Binding> incoming) {}
 
     ExchangeDeclarations(AmqpServices services, StationClient client, QueueDeclarations queues) {
         this.services = services;
@@ -63,22 +68,28 @@ final class ExchangeDeclarations {
             if (current.isPresent()) {
                 QueueDeclarations.requireEquivalent("exchange", name, settingsOf(wanted), settingsOf(current.get()));
                 if (wanted.isAutoDelete() && awaitingBinding.size() < EXCHANGES_MAX) {
-                    awaitingBinding.put(name, wanted);
+                    awaitingBinding.putIfAbsent(name, new Redeclared(wanted, ConcurrentHashMap.newKeySet()));
                 }
                 return;
             }
-            Rights.requireUnreserved("exchange", name);
-            rights.requireWrite(Rights.EXCHANGE, name);
-            wanted.alternate().ifPresent(alternate -> {
-                rights.requireRead(Rights.EXCHANGE, name);
-                rights.requireSend(Rights.EXCHANGE, alternate);
-            });
-            requireBelow(topology.exchangeCount(), EXCHANGES_MAX, "exchanges");
-            if (services.store().tryCreate(wanted)) {
+            if (create(wanted)) {
                 return;
             }
         }
         throw BlockingCalls.unavailable("exchange '" + name + "' keeps being changed by other clients");
+    }
+
+    /// @return false if it exists
+    private boolean create(Exchange wanted) {
+        String name = wanted.name();
+        Rights.requireUnreserved("exchange", name);
+        rights.requireWrite(Rights.EXCHANGE, name);
+        wanted.alternate().ifPresent(alternate -> {
+            rights.requireRead(Rights.EXCHANGE, name);
+            rights.requireSend(Rights.EXCHANGE, alternate);
+        });
+        requireBelow(topology.exchangeCount(), EXCHANGES_MAX, "exchanges");
+        return services.store().tryCreate(wanted);
     }
 
     private static Map<String, Object> settingsOf(Exchange exchange) {
@@ -117,9 +128,14 @@ final class ExchangeDeclarations {
 
     void bind(Binding binding) {
         requireRights(binding);
-        Exchange source = sourceOf(binding);
+        Redeclared redeclared = awaitingBinding.remove(binding.source());
+        Exchange source = existingOrRedeclared(binding.source(), redeclared);
         if (binding.isToExchange()) {
-            existing(binding.destination());
+            Redeclared destination = awaitingBinding.get(binding.destination());
+            existingOrRedeclared(binding.destination(), destination);
+            if (destination != null) {
+                destination.incoming().add(binding);
+            }
         } else if (queues.existing(binding.destination()).address().isGroupOnly()) {
             throw AmqpException.precondition(
                     "queue '" + binding.destination() + "' is a consumer group of a station and cannot be bound");
@@ -137,18 +153,21 @@ final class ExchangeDeclarations {
         if (current.filter(stored -> stored.users().equals(users)).isEmpty()) {
             services.store().put(binding.with(users));
         }
-        if (source.isAutoDelete() && topology.exchange(source.name()).isEmpty()) {
-            // It lost its last other binding meanwhile.
-            services.store().tryCreate(source);
+        if (source.isAutoDelete() && current.isEmpty()) {
+            services.store().keep(source);
+        }
+        if (redeclared != null) {
+            redeclared.incoming().stream()
+                    .filter(incoming -> topology.exchange(incoming.source()).isPresent())
+                    .forEach(this::bind);
         }
     }
 
-    private Exchange sourceOf(Binding binding) {
-        String name = binding.source();
-        Optional<Exchange> declared = Optional.ofNullable(awaitingBinding.remove(name));
-        return topology.exchange(name)
-                .or(() -> declared.filter(_ -> rights.mayWrite(Rights.EXCHANGE, name)))
-                .orElseThrow(() -> AmqpException.notFound("exchange", name));
+    private Exchange existingOrRedeclared(String name, @Nullable Redeclared redeclared) {
+        if (redeclared != null && topology.exchange(name).isEmpty() && rights.mayWrite(Rights.EXCHANGE, name)) {
+            create(redeclared.exchange());
+        }
+        return existing(name);
     }
 
     static void checkArguments(Exchange source, FieldTable arguments) {
@@ -169,6 +188,8 @@ final class ExchangeDeclarations {
     void unbind(Binding binding) {
         requireRights(binding);
         awaitingBinding.remove(binding.source());
+        Optional.ofNullable(awaitingBinding.get(binding.destination()))
+                .ifPresent(destination -> destination.incoming().remove(binding));
         if (!binding.isToExchange()) {
             topology.queue(binding.destination()).ifPresent(queues::requireUnlocked);
         }

@@ -90,6 +90,9 @@ final class OpenConnection {
     /// Completes when the channels are released and the exclusive queues are deleted.
     CompletableFuture<Void> release() {
         if (released == null) {
+            if (scope.queues().mayHaveExclusiveQueues()) {
+                scope.queues().unlockExclusiveQueues();
+            }
             CompletableFuture<?>[] all = List.copyOf(channels.values()).stream()
                     .map(AmqpChannel::release)
                     .toArray(CompletableFuture<?>[]::new);

@@ -288,11 +288,19 @@ final class QueueDeclarations {
         return Optional.empty();
     }
 
+    /// The connection is closing, so a client that reconnects need not wait for its channels. Does not block.
+    void unlockExclusiveQueues() {
+        services.queues().unlock(exclusiveQueues());
+    }
+
     void deleteExclusiveQueues() {
-        services.queues()
-                .release(services.topology().queues().stream()
-                        .filter(queue -> queue.isExclusiveTo(connection))
-                        .toList());
+        services.queues().release(connection, exclusiveQueues());
+    }
+
+    private List<Queue> exclusiveQueues() {
+        return services.topology().queues().stream()
+                .filter(queue -> queue.isExclusiveTo(connection))
+                .toList();
     }
 
     private Status statusOf(Queue queue) {

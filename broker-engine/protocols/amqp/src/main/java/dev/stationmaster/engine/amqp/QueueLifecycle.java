@@ -206,10 +206,16 @@ final class QueueLifecycle {
         }
     }
 
-    /// Deletes the exclusive queues of a connection that has closed.
-    void release(List<Queue> queues) {
+    /// Lets any client replace these exclusive queues of a closing connection.
+    void unlock(List<Queue> queues) {
+        queues.stream().map(Ownership::of).forEach(released::add);
+    }
+
+    /// Deletes the exclusive queues that a closed connection still has.
+    void release(String connection, List<Queue> queues) {
         List<Ownership> owned = queues.stream().map(Ownership::of).toList();
         released.addAll(owned);
+        released.removeIf(each -> each.connection().equals(connection) && !owned.contains(each));
         owned.forEach(this::deleteEventually);
     }
 

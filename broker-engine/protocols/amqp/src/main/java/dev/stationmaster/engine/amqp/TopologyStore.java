@@ -5,6 +5,7 @@ import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationServices;
+import dev.stationmaster.engine.stationclient.StoredRecord;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -95,27 +96,37 @@ final class TopologyStore {
     void delete(List<Binding> bindings) {
         for (List<Binding> next = bindings; !next.isEmpty(); ) {
             deleteRecords(next.stream().map(TopologyFormat::keyOf).toList());
-            List<Exchange> unused = next.stream()
-                    .map(Binding::source)
-                    .distinct()
-                    .flatMap(source -> topology.exchange(source).stream())
-                    .filter(source -> source.isAutoDelete()
-                            && topology.bindingsFrom(source.name()).isEmpty())
-                    .toList();
-            deleteRecords(unused.stream()
-                    .map(exchange -> TopologyFormat.exchangeKey(exchange.name()))
-                    .toList());
             Set<String> deleted = new HashSet<>();
-            for (Exchange exchange : unused) {
-                if (topology.bindingsFrom(exchange.name()).isPresent()) {
-                    // A client has bound it meanwhile.
-                    tryCreate(exchange);
-                } else {
-                    deleted.add(exchange.name());
+            for (String source : next.stream().map(Binding::source).distinct().toList()) {
+                if (isUnused(source) && tryDeleteUnused(source)) {
+                    deleted.add(source);
                 }
             }
             next = bindingsWhere(binding -> binding.isToExchange() && deleted.contains(binding.destination()));
         }
+    }
+
+    /// Called after a new binding of an auto-delete exchange is stored. The new revision makes a concurrent deletion
+    /// fail, and an exchange that was deleted meanwhile exists again.
+    void keep(Exchange exchange) {
+        String key = TopologyFormat.exchangeKey(exchange.name());
+        awaitEverywhere(table.put(key, TopologyFormat.encode(exchange), RecordTable.ANY));
+    }
+
+    private boolean isUnused(String exchange) {
+        return topology.exchange(exchange).filter(Exchange::isAutoDelete).isPresent()
+                && topology.bindingsFrom(exchange).isEmpty();
+    }
+
+    private boolean tryDeleteUnused(String exchange) {
+        String key = TopologyFormat.exchangeKey(exchange);
+        Optional<StoredRecord> stored = BlockingCalls.await(table.get(key));
+        if (stored.isEmpty()) {
+            return false;
+        }
+        long revision = stored.get().revision();
+        BlockingCalls.await(table.view().reached(revision));
+        return isUnused(exchange) && tryWrite(key, table.delete(key, revision)).isPresent();
     }
 
     private void deleteRecords(List<String> keys) {
