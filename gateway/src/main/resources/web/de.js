@@ -314,7 +314,7 @@ export const de = {
     unchanged: 'Unverändert senden',
     awaitingAck: at => `Um ${at} erneut gesendet und noch nicht bestätigt.`,
     duplicateTitle: 'Duplikate senden?',
-    duplicateText: (number, all) => `Schon erneut gesendet und noch nicht bestätigt: ${count(number)} von ${count(all)}. Ein weiteres Senden kann doppelt verarbeitet werden.`,
+    duplicateText: (number, all) => `Schon erneut gesendet und noch nicht bestätigt: ${count(number)} von ${count(all)}. Senden an eine Station erzeugt Duplikate; eine Gruppe erhält keine zweite Kopie, solange die erste wartet.`,
     skipResent: number => `Nur die übrigen senden (${count(number)})`,
     duplicateAct: 'Erneut senden',
     againTo: (groups, station) => (groups.length === 0 ? `Sie gehen als neue Nachrichten an ${station}.` : `Sie gehen nur an ${list(groups)}, nach neueren Nachrichten.`),
@@ -324,7 +324,7 @@ export const de = {
     dropped: number => (number === 1 ? 'Eine Nachricht ist verworfen.' : `${count(number)} Nachrichten sind verworfen.`),
     sending: (done, all) => `${count(done)} von ${count(all)} gesendet.`,
     sent: number => `${number === 1 ? 'Eine Nachricht wurde' : `${count(number)} Nachrichten wurden`} erneut gesendet.`,
-    stayed: (number, why) => `${number === 1 ? 'Eine bleibt' : `${count(number)} bleiben`}: ${why || 'kein Mitglied der Gruppe ist verbunden'}.`,
+    stayed: (number, why) => `${number === 1 ? 'Eine bleibt' : `${count(number)} bleiben`}: ${why || 'die Gruppe existiert nicht mehr'}.`,
   },
 
   cluster: {

@@ -301,7 +301,7 @@ export const en = {
     unchanged: 'Resend unchanged',
     awaitingAck: at => `Resent at ${at} and not acknowledged yet.`,
     duplicateTitle: 'Send duplicates?',
-    duplicateText: (number, all) => `Already resent and not acknowledged yet: ${count(number)} of ${some(all, 'dead letter', 'dead letters')}. Another resend can be processed twice.`,
+    duplicateText: (number, all) => `Already resent and not acknowledged yet: ${count(number)} of ${some(all, 'dead letter', 'dead letters')}. A resend to a station adds duplicates; a group gets no second copy while the first one waits.`,
     skipResent: number => `Resend only the other ${count(number)}`,
     duplicateAct: 'Resend',
     againTo: (groups, station) => (groups.length === 0 ? `They will be produced to ${station} as new messages.` : `They will be delivered only to ${list(groups)}, out of their original order.`),
@@ -311,7 +311,7 @@ export const en = {
     dropped: number => `Dropped ${some(number, 'dead letter', 'dead letters')}.`,
     sending: (done, all) => `Resent ${count(done)} of ${count(all)}.`,
     sent: number => `Resent ${some(number, 'dead letter', 'dead letters')}.`,
-    stayed: (number, why) => `${count(number)} not resent: ${why || 'no member of the group is connected'}.`,
+    stayed: (number, why) => `${count(number)} not resent: ${why || 'the group no longer exists'}.`,
   },
 
   cluster: {

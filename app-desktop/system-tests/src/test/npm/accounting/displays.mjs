@@ -58,7 +58,7 @@ export async function checkSearch(cluster, station, group, fate) {
 /** The good example beside a dead letter must be a message that no group has failed or skipped. */
 export async function checkComparison(cluster, station, letter) {
   const { good } = await cluster.call("GET", `deadletters/${letter.id}/compare`);
-  const fates = good ? station.groups.map((group) => group.fates.get(station.messages[good.sequence - 1])) : [];
+  const fates = good ? station.groups.map((group) => group.fates.get(station.messages.find((message) => message.sequence === good.sequence))) : [];
   if (good && (!fates.includes("acknowledged") || fates.includes(DEAD) || fates.includes("dropped"))) {
     throw new Violation(`Compare takes ${good.sequence} as a good example, which is ${fates}`);
   }

@@ -69,6 +69,7 @@ export class Station {
   /** The confirmed ones, in the order of their sequences. Each has the names of the groups of its dead letter. */
   messages = [];
   groups = [];
+  lastSequence = 0;
 
   /** `retention` is `message_age_sec`, `ack_based`, or `messages` with a limit. */
   constructor(name, retention, limit) {
@@ -84,11 +85,18 @@ export class Station {
   }
 
   add(fields) {
-    const message = { ...fields, sequence: this.messages.length + 1, isStored: true, deadIn: new Set() };
+    const message = { ...fields, sequence: ++this.lastSequence, isStored: true, deadIn: new Set() };
     this.messages.push(message);
     this.groups.forEach((group) => group.set(message, WAITING));
     if (this.retention === "messages") this.stored.slice(0, -this.limit).forEach((old) => this.remove(old, "size"));
     return message;
+  }
+
+  /** A resent copy takes a sequence and, until its group has acknowledged it, room in the station. */
+  passCopy(group) {
+    this.lastSequence++;
+    if (this.retention === "messages" && this.stored.length >= this.limit) this.remove(this.stored[0], "size");
+    for (const counter of [WAITING, "acknowledged"]) group.counts.set(counter, group.count(counter) + 1);
   }
 
   /** A new group gets the stored messages, unless it is an MQTT session. */

@@ -99,7 +99,7 @@ async function drop(scenario) {
 }
 
 async function runJob(cluster, request) {
-  const { id } = await cluster.call("POST", "jobs", { kind: "resend-dead-letters", ...request });
+  const { id } = await (request.source ? cluster.call("POST", "replays", request) : cluster.call("POST", "jobs", { kind: "resend-dead-letters", ...request }));
   return eventually(async () => {
     const job = await cluster.call("GET", `jobs/${id}`);
     assert.equal(job.done + job.failed + job.skipped, 1, JSON.stringify(job));
@@ -107,24 +107,46 @@ async function runJob(cluster, request) {
   });
 }
 
-/** NATS clients cannot receive a resent dead letter. The group has no backlog, so the member gets nothing else. */
-async function resend(scenario) {
-  const { cluster, station } = scenario;
-  const groupOf = (message) => station.groups.find((group) => message.deadIn.has(group.name));
-  const { message, id } = pickDeadLetter(scenario, (dead) => dead.deadIn.size === 1 && groupOf(dead).fates.get(dead) === DEAD && groupOf(dead).protocol !== "nats");
-  if (!message) return false;
-  const group = groupOf(message);
+/**
+ * Has a job store a copy for a group that no member has joined, and acknowledges it. The group's backlog is worked off
+ * first, so that the member gets nothing else. Resolves to whether it has done so.
+ */
+async function sendCopy(scenario, group, message, request, isStillSuitable = () => true) {
   await scenario.work(group, Infinity, () => "ack");
   await scenario.check();
   // A dead letter of a deleted group holds no key of its successor, so the member could get that key first.
-  if (group.backlog.some((waiting) => !group.blockerOf(waiting))) return undefined;
+  if (group.backlog.some((waiting) => !group.blockerOf(waiting)) || !isStillSuitable()) return false;
+  assert.equal((await runJob(scenario.cluster, request)).done, 1, "copies that were stored");
+  scenario.station.passCopy(group);
   const member = await scenario.join(group);
-  await eventually(async () => assert.equal((await runJob(cluster, { ids: [id] })).done, 1, "dead letters that reached a member"));
-  const delivery = await eventually(async () => await member.next() ?? assert.fail("the resent dead letter does not arrive"));
+  const delivery = await eventually(async () => await member.next() ?? assert.fail("the resent message does not arrive"));
   assert.equal(delivery.id, message.id, "the ID of the resent message");
   delivery.ack();
   await member.close();
-  return station.endDeadLetter(message, "resent");
+  return true;
+}
+
+async function resend(scenario) {
+  const { station } = scenario;
+  const groupOf = (message) => station.groups.find((group) => message.deadIn.has(group.name));
+  const { message, id } = pickDeadLetter(scenario, (dead) => dead.deadIn.size === 1 && groupOf(dead)?.fates.get(dead) === DEAD);
+  if (!message) return false;
+  if (await sendCopy(scenario, groupOf(message), message, { ids: [id] })) station.endDeadLetter(message, "resent");
+  return undefined;
+}
+
+/** Replays a message that a group has acknowledged to that group alone. */
+async function replay(scenario) {
+  const { random, station } = scenario;
+  const group = random.of(station.groups);
+  const message = random.of(group.having("acknowledged").filter((each) => each.isStored && !each.deadIn.has(group.name)));
+  // The copy would wait behind a dead letter of its key.
+  const isSuitable = () => message.isStored && !(group.policy.onDeadLetter === "wait" && group.having(DEAD).some((dead) => dead.key === message.key));
+  if (!message || !isSuitable()) return false;
+  scenario.log.push(`  ${message.sequence} to ${group.name}`);
+  const source = { station: station.name, messages: [{ partition: 1, sequence: message.sequence }] };
+  await sendCopy(scenario, group, message, { source, target: { station: station.name, group: group.name } }, isSuitable);
+  return undefined;
 }
 
 async function republish(scenario) {
@@ -180,7 +202,7 @@ async function replaceUser(scenario) {
 /** A step appears as often as it is to be chosen. */
 export const STEPS = [
   publish, publish, publish, work, work, work, work, work, work, expire, reset, reset, reset, overtake, overtake,
-  purge, deleteMessage, drop, drop, resend, resend, republish, destroy, replaceUser,
+  purge, deleteMessage, drop, drop, resend, resend, replay, replay, republish, destroy, replaceUser,
 ];
 
 /** Leaves a message unacknowledged in each group that has a backlog. */

@@ -41,6 +41,15 @@ public interface DeadLetterStore {
                 .toList();
     }
 
+    /// The rows of [#sequencesOfGroup].
+    default List<Mark> marksOfGroup(long streamId, String group, Collection<Long> sequences) {
+        return sequences.stream()
+                .flatMap(sequence -> byMessage(streamId, sequence).stream())
+                .filter(row -> row.groups().contains(group))
+                .map(row -> new Mark(row.id(), group))
+                .toList();
+    }
+
     /// Newest last time first.
     List<DeadLetter> list(Filter filter);
 

@@ -31,9 +31,13 @@ public final class JobEndpoints {
             Parameter.whole("after", 0, Long.MAX_VALUE).or(0).means("Pagination cursor: `next` from the previous page");
     public static final Parameter.Text ACTION = Parameter.oneOf("action", "pause", "resume", "cancel");
 
+    /// The console of release 0.4.0 fails on a kind that it does not know.
+    public static final Parameter.Text KINDS =
+            Parameter.text("kinds").or("").means("`all` to list replays too; by default only resends are listed");
+
     public static final ApiEndpoint<Void, JobsView> LIST = ApiEndpoint.get("/api/console/jobs", AUTHENTICATED)
             .summary("List jobs, newest first")
-            .parameters(BEFORE, LIMIT)
+            .parameters(BEFORE, LIMIT, KINDS)
             .returns(JobsView.class)
             .errors(400);
 

@@ -21,6 +21,7 @@ import dev.stationmaster.gateway.auth.Tokens;
 import dev.stationmaster.gateway.broker.Brokers;
 import dev.stationmaster.gateway.broker.NatsBrokers;
 import dev.stationmaster.gateway.consume.Consume;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.deadletter.DeadLetterEndRecorder;
 import dev.stationmaster.gateway.deadletter.ResendKind;
@@ -36,9 +37,12 @@ import dev.stationmaster.gateway.http.Tls;
 import dev.stationmaster.gateway.jobs.Jobs;
 import dev.stationmaster.gateway.management.ApiRouter;
 import dev.stationmaster.gateway.management.ManagementSite;
+import dev.stationmaster.gateway.management.ReplayRoutes;
 import dev.stationmaster.gateway.message.Tails;
 import dev.stationmaster.gateway.openapi.OpenApi;
 import dev.stationmaster.gateway.permission.RestAuthorizer;
+import dev.stationmaster.gateway.replay.ReplayKind;
+import dev.stationmaster.gateway.replay.Uploads;
 import dev.stationmaster.gateway.rest.RestSite;
 import dev.stationmaster.gateway.schema.SchemaShelf;
 import dev.stationmaster.gateway.station.StationAdmin;
@@ -79,6 +83,7 @@ public final class Gateway implements AutoCloseable {
     private final Sessions sessions;
     private final KnownUsers users;
     private final Jobs jobs;
+    private final ReplayKind replays;
     private final AuditTrail audit;
     private final OwnMetrics own;
     private final HttpServer http;
@@ -172,15 +177,19 @@ public final class Gateway implements AutoCloseable {
         this.sessions = new Sessions(brokers, clock);
         this.users = new KnownUsers(metadata.users(), sessions::close);
         this.passwords = new Passwords(users, config.connectionToken(), clock);
+        this.replays = new ReplayKind(
+                metadata, brokers.internal(), shelf::check, this::rightsOf, new Uploads(uploadDirectory(config)));
         this.jobs = new Jobs(
                 metadata.jobs(),
-                List.of(new ResendKind(
-                        metadata.deadLetters(),
-                        brokers.internal(),
-                        shelf::check,
-                        new StationAdmin(brokers.internal())::find,
-                        station -> metadata.producers().ofStation(station, ResendKind.PRODUCERS_MAX),
-                        Clock.systemUTC())));
+                List.of(
+                        replays,
+                        new ResendKind(
+                                metadata.deadLetters(),
+                                brokers.internal(),
+                                shelf::check,
+                                new StationAdmin(brokers.internal())::find,
+                                station -> metadata.producers().ofStation(station, ResendKind.PRODUCERS_MAX),
+                                Clock.systemUTC())));
         this.audit = new AuditTrail(metadata.audit(), clock);
         this.own = new OwnMetrics(metrics);
         this.http = new HttpServer(TrustedProxies.of(config.trustedProxies()));
@@ -206,6 +215,7 @@ public final class Gateway implements AutoCloseable {
         watching.start(gate);
         jobs.start();
         sweeper.scheduleWithFixedDelay(sessions::sweep, 30, 30, TimeUnit.SECONDS);
+        var _ = sweeper.scheduleWithFixedDelay(replays::sweepUploads, 1, 10, TimeUnit.MINUTES);
     }
 
     /// Without a supervisor, other gateways may run.
@@ -257,7 +267,7 @@ public final class Gateway implements AutoCloseable {
                 users,
                 new UserNews(users, sessions, brokers.internal()),
                 deadLetters,
-                jobs,
+                new ReplayRoutes(jobs, replays),
                 audit,
                 certificate,
                 problems -> {
@@ -370,5 +380,20 @@ public final class Gateway implements AutoCloseable {
         primary.close();
         brokers.close();
         metadata.close();
+    }
+
+    private Optional<Rights> rightsOf(String user) {
+        return user.equals(Rights.ROOT.user())
+                ? Optional.of(Rights.ROOT)
+                : users.findOrLook(user, _ -> true).map(known -> known.rights());
+    }
+
+    private static Path uploadDirectory(GatewayConfig config) {
+        String data = config.dataDirectory();
+        return data == null
+                ? Path.of(
+                        System.getProperty("java.io.tmpdir"),
+                        "stationmaster-uploads-" + System.getProperty("user.name"))
+                : Path.of(data, "gateway", "uploads");
     }
 }

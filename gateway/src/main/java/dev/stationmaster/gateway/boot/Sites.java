@@ -61,7 +61,6 @@ import dev.stationmaster.gateway.group.GroupQuery;
 import dev.stationmaster.gateway.group.GroupsQuery;
 import dev.stationmaster.gateway.group.JourneyQuery;
 import dev.stationmaster.gateway.group.OrderQuery;
-import dev.stationmaster.gateway.jobs.Jobs;
 import dev.stationmaster.gateway.logs.SystemLogs;
 import dev.stationmaster.gateway.management.AttentionRoutes;
 import dev.stationmaster.gateway.management.BackupRoutes;
@@ -94,6 +93,7 @@ import dev.stationmaster.gateway.management.MqttSessionRoutes;
 import dev.stationmaster.gateway.management.NotificationRoutes;
 import dev.stationmaster.gateway.management.PeekRoutes;
 import dev.stationmaster.gateway.management.QueueNameRoutes;
+import dev.stationmaster.gateway.management.ReplayRoutes;
 import dev.stationmaster.gateway.management.ScaleRoutes;
 import dev.stationmaster.gateway.management.ScheduleRoutes;
 import dev.stationmaster.gateway.management.SchemaRoutes;
@@ -218,7 +218,7 @@ final class Sites {
             KnownUsers known,
             UserNews news,
             DeadLetterAdmin deadLetters,
-            Jobs jobs,
+            ReplayRoutes replays,
             AuditTrail audit,
             Supplier<Optional<CertificateExpiry>> certificate,
             Consumer<AttentionList> onProblemList,
@@ -298,7 +298,8 @@ final class Sites {
                 .with(history()::addTo)
                 .with(groups(groups, groupAdmin, messages, undos)::addTo)
                 .with(new EventRoutes(watching.events(), Caller::rights)::addTo)
-                .with(new JobRoutes(jobs, audit)::addTo)
+                .with(new JobRoutes(replays.jobs(), audit)::addTo)
+                .with(replays::addTo)
                 .with(schemaRoutes(stations, browser)::addTo)
                 .with(new CompatSchemaRoutes(metadata, schemaAdmin, schemaForms, stations, stationSchemas)::addTo)
                 .with(new NotificationRoutes(watching.notifier())::addTo)

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.broker;
 
+import dev.stationmaster.engine.message.ReplayTicket;
 import dev.stationmaster.gateway.Refusal;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,9 @@ public record Outgoing(String subject, List<Map.Entry<String, String>> headers, 
         if (name.isEmpty() || name.chars().anyMatch(c -> c == ':' || c == ' ' || Character.isISOControl(c))) {
             throw Refusal.invalid("Invalid header name '" + name
                     + "': it must not be empty or contain spaces, colons or control characters");
+        }
+        if (name.equals(ReplayTicket.HEADER)) {
+            throw Refusal.invalid("Invalid header name '" + name + "': it is reserved for replays");
         }
         if (name.startsWith(RESERVED_PREFIX)) {
             throw Refusal.invalid("Invalid header name '" + name + "': the prefix " + RESERVED_PREFIX + " is reserved");

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.compat;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.metadata.Job;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
@@ -22,7 +23,8 @@ record StationRows(Set<String> resending, Optional<Map<String, User>> users) {
         try {
             return new StationRows(
                     metadata.jobs().list(Long.MAX_VALUE, JOBS_MAX).stream()
-                            .filter(job -> job.state() == Job.State.RUNNING)
+                            .filter(job -> job.state() == Job.State.RUNNING
+                                    && job.kind().equals(JobRequest.RESEND))
                             .map(Job::station)
                             .collect(Collectors.toSet()),
                     Optional.of(metadata.users().all().stream().collect(Collectors.toMap(User::name, user -> user))));

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// @param total items it had when it was started
 /// @param skipped items that needed nothing any more
 /// @param itemsPerSecond 0 for as many as get done
-/// @param note what it waits for, or why it failed; `""` when there is nothing to say
+/// @param note what it waits for, or why it failed; `""` when there is nothing to say. In the response that starts
+///     or previews a replay, what it does. In the dry run of a resend, empty unless `awaitingAck` causes no
+///     duplicates
 /// @param updatedMillis last step or change; of an ended one, its end
 /// @param placement only in the response to the dry run of a resend to a station
 /// @param awaitingAck only in the response to the dry run of a resend: how many of `total` were already resent and are

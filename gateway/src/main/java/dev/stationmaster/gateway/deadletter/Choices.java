@@ -10,7 +10,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Dead letters as callers name them, in the store's words.
-final class Choices {
+public final class Choices {
     private static final int IDS_MAX = 10_000;
 
     private Choices() {}
@@ -39,7 +39,7 @@ final class Choices {
     /// For calls that change something: whoever forgets to say which letters he means does not mean all.
     ///
     /// @throws Refusal `INVALID`
-    static DeadLetterChoice named(LetterSelection selection) {
+    public static DeadLetterChoice named(LetterSelection selection) {
         int ids = selection.ids() == null ? 0 : selection.ids().size();
         if (ids == 0 && text(selection.station()).isEmpty()) {
             throw Refusal.invalid("Specify 'ids' or 'station' to select dead letters");
@@ -66,7 +66,7 @@ final class Choices {
     ///
     /// @param count how many dead letters the selection has now
     /// @throws Refusal `REFUSED` if that is more than the caller has counted
-    static void requireMaxCount(LetterSelection selection, long count) {
+    public static void requireMaxCount(LetterSelection selection, long count) {
         Long maxCount = selection.maxCount();
         if (maxCount != null && count > maxCount) {
             throw new Refusal(

@@ -28,7 +28,7 @@ public record DeadLetterEndRecorder(BrokerLink link) {
         send(letters, "dead-lettered");
     }
 
-    void onRepublished(List<DeadLetterSequences> letters) {
+    public void onRepublished(List<DeadLetterSequences> letters) {
         send(letters, "republished");
     }
 

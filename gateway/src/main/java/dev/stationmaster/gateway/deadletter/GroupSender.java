@@ -82,7 +82,9 @@ final class GroupSender implements LetterSender {
                 outcomes,
                 reply.path("noMember"),
                 Result.FAILED,
-                "No member of the consumer group is connected, or the group was deleted; a resend to a station needs neither");
+                "The consumer group was deleted, or a rolling upgrade is in progress and no member is connected;"
+                        + " a resend to a station needs no group");
+        put(outcomes, reply.path("waiting"), Result.SKIPPED, "An earlier resend is still waiting for the group");
         put(outcomes, reply.path("gone"), Result.SKIPPED, "The dead letter no longer exists");
         put(outcomes, reply.path("markedBefore"), Result.SKIPPED, "Already resent by an earlier attempt");
         put(
@@ -90,6 +92,13 @@ final class GroupSender implements LetterSender {
                 reply.path("failed"),
                 Result.FAILED,
                 "The broker failed to resend the message; see the node's log");
+        reply.path("reasons")
+                .forEachEntry((id, reason) -> outcomes.replace(
+                        Long.parseLong(id),
+                        new Outcome(
+                                Long.parseLong(id),
+                                Result.FAILED,
+                                "The broker rejected the message: " + reason.asString(""))));
         return new Step(ids.getLast(), List.copyOf(outcomes.values()), "");
     }
 

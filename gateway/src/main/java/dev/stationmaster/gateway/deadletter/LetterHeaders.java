@@ -1,8 +1,6 @@
 package dev.stationmaster.gateway.deadletter;
 
 import dev.stationmaster.engine.contract.HeaderEdit;
-import dev.stationmaster.engine.contract.ResentHeaders;
-import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.metadata.DeadLetter;
@@ -25,11 +23,7 @@ final class LetterHeaders {
     static List<Map.Entry<String, String>> edited(DeadLetter letter, List<PayloadEdit> edits) {
         List<Map.Entry<String, String>> headers = new ArrayList<>();
         letter.headers().forEach((name, values) -> values.forEach(value -> headers.add(Map.entry(name, value))));
-        try {
-            return ResentHeaders.edit(headers, editsIn(edits));
-        } catch (InvalidInputException e) {
-            throw Refusal.invalid("Cannot apply the fix: " + e.getMessage());
-        }
+        return MessageEdits.headers(headers, edits);
     }
 
     /// Whether the edit at an index changes the headers that the edits before it leave.

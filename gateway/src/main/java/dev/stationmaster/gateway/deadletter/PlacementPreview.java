@@ -66,6 +66,6 @@ final class PlacementPreview {
         DeadLetter whole = head.payload().length == head.size()
                 ? head
                 : letters.byId(head.id()).orElse(head);
-        return StationSender.edited(edits, whole.payload());
+        return MessageEdits.payload(whole.payload(), edits);
     }
 }

@@ -1,9 +1,12 @@
 package dev.stationmaster.gateway.deadletter;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.NodeVersions;
 import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.PayloadEdit;
@@ -34,6 +37,8 @@ public final class ResendKind implements JobKind {
 
     /// How many producers of a station are searched for the SDK that sent a message.
     public static final int PRODUCERS_MAX = 1_000;
+    private static final Duration VERSIONS_TIMEOUT = Duration.ofSeconds(5);
+
     /// Several who ask for the same letters at one moment mean one sending.
     private static final Duration SAME_MOMENT = Duration.ofSeconds(2);
 
@@ -107,7 +112,24 @@ public final class ResendKind implements JobKind {
         ResendPlacement placement =
                 isDryRun && !toStation.isEmpty() ? new PlacementPreview(letters, parsedEdits).of(chosen, router) : null;
         Long awaitingAck = isDryRun ? (Long) letters.count(resent(chosen), endOf(now.toEpochMilli())) : null;
-        return new Plan(chosen.station(), total, new String(wish, StandardCharsets.UTF_8), placement, awaitingAck);
+        return new Plan(
+                chosen.station(),
+                total,
+                new String(wish, StandardCharsets.UTF_8),
+                placement,
+                awaitingAck,
+                awaitingAck != null && awaitingAck > 0 && toStation.isEmpty() ? noteOnWaiting() : "");
+    }
+
+    /// `""` while a second resend can deliver duplicates.
+    private String noteOnWaiting() {
+        try {
+            return NodeVersions.read(link, VERSIONS_TIMEOUT).hasFeatureLevel(ResentCopies.FEATURE_LEVEL)
+                    ? "A group gets no second copy of a dead letter that is still waiting."
+                    : "";
+        } catch (BrokerException _) {
+            return "";
+        }
     }
 
     /// A job with IDs works on all of them, whatever else is selected.

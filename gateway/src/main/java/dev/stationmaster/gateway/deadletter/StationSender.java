@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.deadletter;
 import dev.stationmaster.engine.contract.RejectionHeaders;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.message.HeaderText;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
@@ -10,8 +11,6 @@ import dev.stationmaster.gateway.broker.Outgoing;
 import dev.stationmaster.gateway.broker.PubAck;
 import dev.stationmaster.gateway.broker.TimingHeaders;
 import dev.stationmaster.gateway.contract.PayloadEdit;
-import dev.stationmaster.gateway.mend.Mended;
-import dev.stationmaster.gateway.mend.Mending;
 import dev.stationmaster.gateway.sdk.Name;
 import dev.stationmaster.gateway.sdk.TopicPlacement;
 import dev.stationmaster.metadata.DeadLetter;
@@ -84,7 +83,7 @@ final class StationSender implements LetterSender {
         Optional<StationsReply.Station> station = router.station(letter);
         try {
             StationsReply.Station to = station.orElseThrow(() -> Refusal.unknownStation(router.stationName(letter)));
-            byte[] payload = edited(edits, letter.payload());
+            byte[] payload = MessageEdits.payload(letter.payload(), edits);
             schemaCheck.accept(to, payload);
             int partition = router.route(letter, to, () -> payload).partition();
             List<Map.Entry<String, String>> headers = headers(letter);
@@ -99,17 +98,6 @@ final class StationSender implements LetterSender {
         }
     }
 
-    /// @throws Refusal `INVALID` if an edit cannot be applied
-    static byte[] edited(List<PayloadEdit> edits, byte[] payload) {
-        if (edits.isEmpty()) {
-            return payload;
-        }
-        return switch (Mending.apply(edits, payload)) {
-            case Mended.Done(var after, var _) -> after;
-            case Mended.Impossible(var _, var reason) -> throw Refusal.invalid("Cannot apply the fix: " + reason);
-        };
-    }
-
     /// The message's own headers without those that are orders to the stream it was sent to.
     private List<Map.Entry<String, String>> headers(DeadLetter letter) {
         List<Map.Entry<String, String>> headers = new ArrayList<>();
@@ -122,6 +110,7 @@ final class StationSender implements LetterSender {
                             || lower.startsWith("nats-")
                             || TimingHeaders.isScheduling(name)
                             || Lives.isOwn(lower)
+                            || ResentCopies.isOwnHeader(name)
                             || RejectionHeaders.contains(name))) {
                 String kept = isId ? "original-" + MESSAGE_ID : HeaderText.singleLine(name);
                 headers.add(Map.entry(kept, HeaderText.singleLine(header.getValue())));

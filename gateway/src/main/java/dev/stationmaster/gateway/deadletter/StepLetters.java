@@ -10,13 +10,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The letters of one step of a job, read with one call; long ones are read one by one, when they are asked for.
-final class StepLetters {
+public final class StepLetters {
     private static final int HEAD_BYTES = 64 * 1024;
 
     private final DeadLetterStore store;
     private final Map<Long, DeadLetter> heads;
 
-    StepLetters(DeadLetterStore store, List<Long> ids) {
+    public StepLetters(DeadLetterStore store, List<Long> ids) {
         this.store = store;
         this.heads =
                 store
@@ -26,7 +26,7 @@ final class StepLetters {
     }
 
     /// With its whole payload; empty when it is no dead letter any more.
-    Optional<DeadLetter> whole(long id) {
+    public Optional<DeadLetter> whole(long id) {
         DeadLetter head = heads.get(id);
         return head == null || head.payload().length == head.size() ? Optional.ofNullable(head) : store.byId(id);
     }

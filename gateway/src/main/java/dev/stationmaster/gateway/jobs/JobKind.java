@@ -27,12 +27,23 @@ public interface JobKind {
     /// @param request what the work needs to know, as a text that only this kind reads
     /// @param placement for the dry run of a resend to a station
     /// @param awaitingAck for the dry run of a resend
+    /// @param summary for the response to the request: what the job does, and what to beware of
     record Plan(
             String station,
             long total,
             String request,
             @Nullable ResendPlacement placement,
-            @Nullable Long awaitingAck) {
+            @Nullable Long awaitingAck,
+            String summary) {
+        public Plan(
+                String station,
+                long total,
+                String request,
+                @Nullable ResendPlacement placement,
+                @Nullable Long awaitingAck) {
+            this(station, total, request, placement, awaitingAck, "");
+        }
+
         public Plan(String station, long total, String request, @Nullable ResendPlacement placement) {
             this(station, total, request, placement, null);
         }
@@ -51,5 +62,8 @@ public interface JobKind {
         ///
         /// @return empty when no item is left
         Optional<JobStore.Step> next(long position, int itemsMax);
+
+        /// The job is recorded as done.
+        default void onDone() {}
     }
 }

@@ -78,7 +78,9 @@ final class JobRun {
             return save(job, new Step(job.position(), List.of(), wait.get()));
         }
         if (step.isEmpty()) {
-            end(job, Job.State.DONE, "");
+            if (end(job, Job.State.DONE, "")) {
+                work.onDone();
+            }
             return Optional.empty();
         }
         Optional<Job> saved = save(job, step.get());
@@ -108,9 +110,11 @@ final class JobRun {
         }
     }
 
-    private void end(Job job, Job.State state, String note) {
-        if (store.end(job.id(), holder, state, note)) {
+    private boolean end(Job job, Job.State state, String note) {
+        boolean hasEnded = store.end(job.id(), holder, state, note);
+        if (hasEnded) {
             log.info("[job {}] {}{}", job.id(), state, note.isEmpty() ? "" : ": " + note);
         }
+        return hasEnded;
     }
 }

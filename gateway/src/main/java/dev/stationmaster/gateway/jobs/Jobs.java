@@ -16,7 +16,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// What can be done with jobs: start, look, pause, resume, cancel. Thread-safe.
 public final class Jobs implements AutoCloseable {
@@ -48,15 +50,31 @@ public final class Jobs implements AutoCloseable {
         JobKind kind = Optional.ofNullable(kinds.get(String.valueOf(request.kind())))
                 .orElseThrow(() -> Refusal.invalid("Unknown job kind " + request.kind() + " (expected: "
                         + String.join(", ", kinds.keySet()) + ")"));
-        int rate = request.itemsPerSecond() == null ? 0 : request.itemsPerSecond();
+        return start(
+                kind.name(),
+                () -> kind.plan(request),
+                request.itemsPerSecond(),
+                Boolean.TRUE.equals(request.dryRun()),
+                user);
+    }
+
+    /// The same for a kind that has its own request.
+    public JobView start(
+            String kind,
+            Supplier<JobKind.Plan> planner,
+            @Nullable Integer itemsPerSecond,
+            boolean isDryRun,
+            String user) {
+        int rate = itemsPerSecond == null ? 0 : itemsPerSecond;
         if (rate < 0 || rate > ITEMS_PER_SECOND_MAX) {
             throw Refusal.invalid("itemsPerSecond must be between 0 and " + ITEMS_PER_SECOND_MAX + ", but is " + rate);
         }
-        JobKind.Plan plan = kind.plan(request);
-        if (Boolean.TRUE.equals(request.dryRun())) {
+        JobKind.Plan plan = planner.get();
+        if (isDryRun) {
             long now = System.currentTimeMillis();
             return JobView.builder()
-                    .kind(kind.name())
+                    .kind(kind)
+                    .note(plan.summary())
                     .station(plan.station())
                     .total(plan.total())
                     .itemsPerSecond(rate)
@@ -67,10 +85,9 @@ public final class Jobs implements AutoCloseable {
                     .awaitingAck(plan.awaitingAck())
                     .build();
         }
-        Job job = store.create(
-                new JobStore.NewJob(kind.name(), plan.station(), plan.request(), rate, plan.total(), user));
+        Job job = store.create(new JobStore.NewJob(kind, plan.station(), plan.request(), rate, plan.total(), user));
         runner.look();
-        return view(job);
+        return view(job, plan.summary());
     }
 
     /// @throws Refusal `UNKNOWN`
@@ -166,6 +183,10 @@ public final class Jobs implements AutoCloseable {
     }
 
     private static JobView view(Job job) {
+        return view(job, job.note());
+    }
+
+    private static JobView view(Job job, String note) {
         return new JobView(
                 job.id(),
                 job.kind(),
@@ -176,7 +197,7 @@ public final class Jobs implements AutoCloseable {
                 job.skipped(),
                 job.failed(),
                 job.itemsPerSecond(),
-                job.note(),
+                note,
                 job.user(),
                 job.createdAt().toEpochMilli(),
                 job.updatedAt().toEpochMilli());

@@ -7,6 +7,8 @@ import dev.stationmaster.gateway.compat.TaskForm;
 import dev.stationmaster.gateway.contract.JobOutcomesView;
 import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.JobView;
+import dev.stationmaster.gateway.contract.JobsView;
+import dev.stationmaster.gateway.contract.ReplayRequest;
 import dev.stationmaster.gateway.jobs.Jobs;
 
 /// `/api/console/jobs` and `/api/console/activity`: what the gateway does on its own, and what people did.
@@ -22,21 +24,30 @@ public final class JobRoutes {
     }
 
     public void addTo(ApiRouter router) {
-        router.add(
-                JobEndpoints.LIST,
-                request -> jobs.list(
-                        JobEndpoints.BEFORE.of(request), JobEndpoints.LIMIT.countOf(request), request.rights()));
+        router.add(JobEndpoints.LIST, request -> {
+            JobsView all =
+                    jobs.list(JobEndpoints.BEFORE.of(request), JobEndpoints.LIMIT.countOf(request), request.rights());
+            return JobEndpoints.KINDS.of(request).equals("all") ? all : withoutReplays(all);
+        });
         router.add(JobEndpoints.START, this::start);
         router.add(JobEndpoints.GET, request -> jobs.get(JobEndpoints.ID.of(request)));
         router.add(JobEndpoints.LIST_OUTCOMES, this::outcomes);
         router.add(JobEndpoints.CHANGE, this::change);
         router.add(
                 MonitoringEndpoints.LIST_TASKS,
-                request -> TaskForm.All.of(
-                        jobs.list(Long.MAX_VALUE, TASKS_MAX, request.rights()).jobs()));
+                request -> TaskForm.All.of(withoutReplays(jobs.list(Long.MAX_VALUE, TASKS_MAX, request.rights()))
+                        .jobs()));
         router.add(
                 JobEndpoints.LIST_AUDIT_LOG,
                 request -> audit.list(JobEndpoints.BEFORE.of(request), JobEndpoints.LIMIT.countOf(request)));
+    }
+
+    private static JobsView withoutReplays(JobsView page) {
+        return new JobsView(
+                page.jobs().stream()
+                        .filter(job -> !job.kind().equals(ReplayRequest.KIND))
+                        .toList(),
+                page.next());
     }
 
     private JobView start(ApiRequest<JobRequest> request) {

@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 /// permission checks do not apply and are repeated here.
 ///
 /// @param patterns the subjects of the stream's configuration, which may contain wildcards
-record StreamSubjects(String stream, List<String> patterns) {
+public record StreamSubjects(String stream, List<String> patterns) {
     private static final String BUCKET_PREFIX = "KV_";
 
     /// @param requested `""` for the stream's only subject
     /// @throws Refusal if the stream does not store the subject, or the user may not publish on it
-    String resolve(String requested, Rights rights) {
+    public String resolve(String requested, Rights rights) {
         if (patterns.isEmpty()) {
             throw Refusal.invalid("Stream " + stream + " has no subjects; send the message to its source instead");
         }
@@ -40,6 +40,10 @@ record StreamSubjects(String stream, List<String> patterns) {
             throw Refusal.forbidden("User " + rights.user() + " has no write permission for subject " + subject);
         }
         return subject;
+    }
+
+    public boolean captures(String subject) {
+        return !subject.isEmpty() && patterns.stream().anyMatch(pattern -> matches(pattern, subject));
     }
 
     private boolean isKeyOfBucket(String subject) {

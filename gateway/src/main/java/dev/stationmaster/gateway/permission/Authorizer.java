@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.permission;
 
 import dev.stationmaster.gateway.contract.JobRequest;
+import dev.stationmaster.gateway.contract.ReplayRequest;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.UserKind;
 import dev.stationmaster.gateway.deadletter.ResendKind;
@@ -9,11 +10,13 @@ import dev.stationmaster.gateway.endpoint.RequestField;
 import dev.stationmaster.gateway.http.Request;
 import dev.stationmaster.gateway.schema.StationSchemas;
 import dev.stationmaster.gateway.undo.Undos;
+import dev.stationmaster.metadata.Job;
 import dev.stationmaster.metadata.MetadataStores;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /// Checks the [Permission] of a management API request against the rights of its caller. Thread-safe.
 public final class Authorizer {
@@ -140,6 +143,12 @@ public final class Authorizer {
     /// The caller's role may have been narrowed since the job started.
     private void checkChangeJob(AccessRequest access, long id) {
         checkReadJob(access, id);
+        Optional<Job> replay = metadata.jobs().byId(id).filter(job -> job.kind().equals(ReplayRequest.KIND));
+        if (replay.isPresent()) {
+            // A replay runs with the current rights of the user who started it.
+            access.require(replay.get().user().equals(access.rights().user()), "change the replays of other users");
+            return;
+        }
         metadata.jobs().request(id).map(ResendKind::asked).ifPresent(job -> {
             AccessRequest start = access.withBody(job);
             List<Long> ids = job.ids() == null ? List.of() : job.ids();

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.station;
 
+import dev.stationmaster.engine.contract.AmqpReplay;
 import dev.stationmaster.engine.contract.ExchangeGraph;
 import dev.stationmaster.engine.contract.ExchangeGraph.QueueInfo;
 import dev.stationmaster.engine.contract.ExchangeMessage;
@@ -8,10 +9,13 @@ import dev.stationmaster.engine.contract.ExchangeRoute;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.StationFigures;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
@@ -26,6 +30,30 @@ public final class Exchanges {
     public Exchanges(BrokerLink link, Supplier<Picture> picture) {
         this.link = link;
         this.picture = picture;
+    }
+
+    /// For the requests that report no backlog.
+    public Exchanges(BrokerLink link) {
+        this(link, () -> {
+            throw new IllegalStateException("no picture of the cluster");
+        });
+    }
+
+    public AmqpReplay.Copies routeReplay(AmqpReplay.Route route) {
+        return request(AmqpReplay.ROUTE, route, AmqpReplay.Copies.class, READ_TIMEOUT);
+    }
+
+    /// The declared queues; none if no node serves AMQP.
+    public List<AmqpReplay.Queue> queues() {
+        try {
+            return request(AmqpReplay.QUEUES, Map.of(), AmqpReplay.Queues.class, READ_TIMEOUT)
+                    .queues();
+        } catch (BrokerException e) {
+            if (e.kind() == BrokerException.Kind.NO_RESPONDERS) {
+                return List.of();
+            }
+            throw e;
+        }
     }
 
     public ExchangeGraph graph(ExchangeRequests.Query query) {

@@ -104,7 +104,18 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
 
     @Override
     public List<Long> sequencesOfGroup(long streamId, String group, Collection<Long> sequences) {
-        return database.call(handle -> handle.createQuery("select d.sequence from dead_letters d"
+        return selectOfGroup("d.sequence", streamId, group, sequences);
+    }
+
+    @Override
+    public List<Mark> marksOfGroup(long streamId, String group, Collection<Long> sequences) {
+        return selectOfGroup("d.id", streamId, group, sequences).stream()
+                .map(id -> new Mark(id, group))
+                .toList();
+    }
+
+    private List<Long> selectOfGroup(String column, long streamId, String group, Collection<Long> sequences) {
+        return database.call(handle -> handle.createQuery("select " + column + " from dead_letters d"
                         + " join dead_letter_groups g on g.dead_letter_id = d.id and g.group_name = :group"
                         + " where d.stream_id = :stream and d.sequence = any(:sequences)"
                         + " and d.kind = 'poison' and d.dropped_at is null")

@@ -72,6 +72,7 @@ import tools.jackson.databind.json.JsonMapper;
             SearchCommand.class,
             TailCommand.class,
             ExportCommand.class,
+            ReplayCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
             DefinitionsCommand.class,

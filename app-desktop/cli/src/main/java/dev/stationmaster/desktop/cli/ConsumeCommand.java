@@ -89,7 +89,8 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Option(
             names = "--resent",
-            description = "Also receive and acknowledge dead letters that are resent to the group. Requires --group.")
+            description =
+                    "Also receive dead letters that nodes up to 0.4.0 resend to the group; those of later releases always arrive. Requires --group.")
     private boolean includesResent;
 
     /// By partition, for those whose last pull failed.

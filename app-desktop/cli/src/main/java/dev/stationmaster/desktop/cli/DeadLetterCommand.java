@@ -33,7 +33,11 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /// Dead letters: looked at, sent again, dropped.
-@Command(name = "dls", mixinStandardHelpOptions = true, description = "Inspect, fix, resend and drop dead letters.")
+@Command(
+        name = "dls",
+        mixinStandardHelpOptions = true,
+        description = "Inspect, fix, resend and drop dead letters.",
+        subcommands = MoveBackCommand.class)
 final class DeadLetterCommand extends CommandGroup {
 
     private static final int EXPORT_PAGE = 500;
@@ -112,6 +116,9 @@ final class DeadLetterCommand extends CommandGroup {
                 print(view, which.text == null, Output.stdout());
                 printAwaitingAck(view);
             }
+            if (!remote.json()) {
+                MoveBackCommand.printNotices(api, which.station);
+            }
         }
         return 0;
     }
@@ -136,17 +143,19 @@ final class DeadLetterCommand extends CommandGroup {
     @Command(
             name = "export",
             mixinStandardHelpOptions = true,
-            description = "Write dead letters to standard output as JSON Lines.")
+            description = "Write dead letters to standard output as JSON Lines, oldest first.")
     int export(@Mixin Remote remote, @Mixin Which which) {
         try (ApiClient api = remote.connect()) {
             LetterSelection selection = which.selection(null);
+            List<Long> ids = new ArrayList<>();
             String after = "";
             while (after != null) {
                 DeadLettersView page = api.deadLetters(selection, after, EXPORT_PAGE);
-                for (DeadLettersView.DeadLetter letter : page.deadLetters()) {
-                    Output.stdout().printJson(api.send(DeadLetterEndpoints.GET.call(letter.id())));
-                }
+                page.deadLetters().forEach(letter -> ids.add(letter.id()));
                 after = page.next();
+            }
+            for (long id : ids.stream().sorted().toList()) {
+                Output.stdout().printJson(api.send(DeadLetterEndpoints.GET.call(id)));
             }
         }
         return Output.stdout().isClosed() ? 1 : 0;
@@ -216,10 +225,13 @@ final class DeadLetterCommand extends CommandGroup {
             long awaitingAck = Objects.requireNonNullElse(plan.awaitingAck(), 0L);
             List<String> duplicates = awaitingAck == 0
                     ? List.of()
-                    : List.of(awaitingAckText(awaitingAck)
-                            + (skipResent
-                                    ? ": skipped."
-                                    : ": another resend delivers duplicates. Use --skip-resent to avoid that."));
+                    : List.of(
+                            awaitingAckText(awaitingAck)
+                                    + (skipResent
+                                            ? ": skipped."
+                                            : !plan.note().isEmpty()
+                                                    ? ". " + plan.note()
+                                                    : ": another resend delivers duplicates. Use --skip-resent to avoid that."));
             if (dryRun) {
                 List<String> lines = new ArrayList<>(
                         List.of("Would resend " + count(plan.total() - (skipResent ? awaitingAck : 0)) + "."));
@@ -233,7 +245,7 @@ final class DeadLetterCommand extends CommandGroup {
                 PlacementWords.warnings(plan).forEach(Output.stderr()::printNotice);
             }
             JobView job = api.send(JobEndpoints.START.call().body(request));
-            return follow(api, job.id(), toStation != null, remote);
+            return follow(api, job.id(), remote);
         }
     }
 
@@ -336,7 +348,7 @@ final class DeadLetterCommand extends CommandGroup {
     }
 
     /// The gateway goes on with it when this command is ended.
-    private static int follow(ApiClient api, long job, boolean isToStation, Remote remote) {
+    private static int follow(ApiClient api, long job, Remote remote) {
         JsonNode reply = api.json(DeadLetterEndpoints.GET_RESEND.call(job));
         DeadLettersView.Resent resent = CommandLineMain.JSON.treeToValue(reply, DeadLettersView.Resent.class);
         while (resent.job() != null) {
@@ -349,12 +361,7 @@ final class DeadLetterCommand extends CommandGroup {
                 reply,
                 resent.noMember().isEmpty()
                         ? List.of(summary)
-                        : List.of(
-                                summary,
-                                "Not resent: " + resent.noMember()
-                                        + (isToStation
-                                                ? ". " + firstFailure(api, job)
-                                                : ". The usual cause is that the consumer group has no connected member.")));
+                        : List.of(summary, "Not resent: " + resent.noMember() + ". " + firstFailure(api, job)));
         return resent.noMember().isEmpty() ? 0 : 1;
     }
 

@@ -15,14 +15,14 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "job",
         mixinStandardHelpOptions = true,
-        description = "Manage background jobs, such as dead letter resends.")
+        description = "Manage background jobs, such as resends and replays.")
 final class JobCommand extends CommandGroup {
     private static final String LINE = "%-6s %-24s %-20s %-10s %14s  %s%n";
 
     @Command(name = "ls", mixinStandardHelpOptions = true, description = "List jobs, newest first.")
     int list(@Mixin Remote remote) {
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.json(JobEndpoints.LIST.call());
+            JsonNode reply = api.json(JobEndpoints.LIST.call().query(JobEndpoints.KINDS, "all"));
             if (remote.json()) {
                 Output.stdout().printJson(reply);
                 return 0;

@@ -16,6 +16,12 @@ public final class CsvCell {
 
     private CsvCell() {}
 
+    /// The inverse of [#of] for the text of a cell without its quotes.
+    static String valueOf(String text) {
+        String value = text.startsWith("'") ? text.substring(1) : text;
+        return FORMULA.matcher(value).lookingAt() && !NUMBER.matcher(value).matches() ? value : text;
+    }
+
     public static String of(String value) {
         boolean isFormula =
                 FORMULA.matcher(value).lookingAt() && !NUMBER.matcher(value).matches();

@@ -105,6 +105,8 @@ public interface ConsoleLink {
 
     ExchangesLink exchanges();
 
+    ReplaysLink replays();
+
     TopicsLink topics();
 
     MqttSessionsView mqttSessions(String filter, MqttSessionsView.Order order, int offset, int limit);

@@ -134,6 +134,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public ReplaysLink replays() {
+        return new HttpReplaysLink(api);
+    }
+
+    @Override
     public ExchangesLink exchanges() {
         return new HttpExchangesLink(api);
     }
@@ -484,7 +489,7 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
 
     @Override
     public JobsView jobs() {
-        return api.send(JobEndpoints.LIST.call());
+        return api.send(JobEndpoints.LIST.call().query(JobEndpoints.KINDS, "all"));
     }
 
     @Override

@@ -61,6 +61,8 @@ public enum Action {
     TOPIC_SEND(Glyph.UP_RIGHT, Guard.NONE, KeyCode.N, "produce {0} {1*}"),
     RETAINED_CLEAR(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "topic clear {0} --yes"),
     MESSAGES_EXPORT(Glyph.DOWN_RIGHT, Guard.NONE, KeyCode.E, "export {0} {1*}"),
+    MESSAGES_REPLAY(Glyph.UP_RIGHT, Guard.NONE, null, "replay {0} {1*}"),
+    MESSAGES_IMPORT(Glyph.UP_RIGHT, Guard.NONE, null, "replay --file=FILE --to-station {0}"),
     MESSAGES_DELETE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "delete {0} {2*} --yes"),
     SCHEDULE_CANCEL(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "schedule cancel {0} {1} --yes"),
     SCHEDULE_SEND(Glyph.UP_RIGHT, Guard.CONFIRM, null, "schedule send {0} {1}"),
@@ -96,6 +98,8 @@ public enum Action {
     SESSION_REMOVE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "session rm {0} --yes"),
     LETTERS_RESEND(Glyph.RIGHT, Guard.NONE, null, "dls resend {*}"),
     LETTERS_MOVE(Glyph.UP_RIGHT, Guard.NONE, null, "dls resend {*}"),
+    LETTERS_REPLAY(Glyph.UP_RIGHT, Guard.NONE, null, "replay {0} --dead-letters --to-group=GROUP"),
+    LETTERS_MOVE_BACK(Glyph.UP_RIGHT, Guard.NONE, null, "dls move-back {0} {1*}"),
     LETTERS_FIX(Glyph.SETTINGS, Guard.NONE, null, "dls resend {*}"),
     LETTERS_KEEP(Glyph.SETTINGS, Guard.NONE, null, "dls keep {0}"),
     LETTERS_DROP(Glyph.CROSS, Guard.UNDO, KeyCode.DELETE, "dls drop {*} --yes");
@@ -219,6 +223,8 @@ public enum Action {
                     JOB_CANCEL,
                     LETTERS_RESEND,
                     LETTERS_MOVE,
+                    LETTERS_REPLAY,
+                    MESSAGES_REPLAY,
                     LETTERS_FIX,
                     LETTERS_DROP -> rights.writesSome();
             default -> on.isEmpty() ? rights.writesSome() : rights.mayWrite(on.getFirst());

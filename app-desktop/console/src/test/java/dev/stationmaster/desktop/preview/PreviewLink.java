@@ -125,6 +125,7 @@ public class PreviewLink implements ConsoleLink {
     /// The last message that was sent.
     public volatile @Nullable ProduceRequest sent;
 
+    public final PreviewReplays replays = new PreviewReplays();
     public final List<String> calls = new CopyOnWriteArrayList<>();
     public boolean wounded;
     public volatile Rights rights = Rights.ROOT;
@@ -1262,5 +1263,10 @@ public class PreviewLink implements ConsoleLink {
                         new ProtocolAddresses("127.0.0.1:1883", "127.0.0.1:5672", ""),
                         new ProtocolAddresses("127.0.0.1:1893", "127.0.0.1:5682", ""),
                         new ProtocolAddresses("127.0.0.1:1903", "127.0.0.1:5692", "")));
+    }
+
+    @Override
+    public PreviewReplays replays() {
+        return replays;
     }
 }

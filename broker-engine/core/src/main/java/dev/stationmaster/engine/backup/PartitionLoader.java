@@ -3,6 +3,7 @@ package dev.stationmaster.engine.backup;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerState;
 import dev.stationmaster.engine.consumer.PriorityGroups;
+import dev.stationmaster.engine.consumer.Resends;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.FeatureLevel;
@@ -165,6 +166,12 @@ final class PartitionLoader {
         }
         SequenceSet pending = new SequenceSet();
         state.forEachPending(pending::add);
+        Resends resends = state.resends();
+        for (long copy = resends == null ? 0 : resends.nextCopy(1);
+                resends != null && copy != 0;
+                copy = resends.nextCopy(copy + 1)) {
+            pending.add(copy);
+        }
         pending.forEach(sequence -> {
             if (missing.contains(sequence)) {
                 state.onRemoved(sequence);

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.jsapi.ConsumerDraft;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import java.util.Optional;
@@ -14,8 +15,8 @@ import java.util.Set;
 /// @param from the start of the subjects that contain the original's name; `""` if they do not
 /// @param to what replaces it
 record Renaming(String from, String to) {
-    private static final Set<String> SUBJECT_HEADERS =
-            Set.of(ScheduleHeaders.TARGET, ScheduleHeaders.SOURCE, ScheduleHeaders.SCHEDULER);
+    private static final Set<String> SUBJECT_HEADERS = Set.of(
+            ScheduleHeaders.TARGET, ScheduleHeaders.SOURCE, ScheduleHeaders.SCHEDULER, ResentCopies.SUBJECT_HEADER);
 
     StoredMessage apply(StoredMessage message) {
         byte[] headers = message.headers();
@@ -38,6 +39,8 @@ record Renaming(String from, String to) {
     }
 
     private String subject(String original) {
-        return original.startsWith(from) ? to + original.substring(from.length()) : original;
+        return original.startsWith(from) && !ResentCopies.isCopy(original)
+                ? to + original.substring(from.length())
+                : original;
     }
 }

@@ -70,7 +70,7 @@ final class PageRead {
             if (messages.size() + damaged.size() >= request.messagesMax()) {
                 return true;
             }
-            if (schedules.continuesRun(stream, sequence)) {
+            if (schedules.continuesRun(stream, sequence) || isHiddenCopy(stream, sequence)) {
                 skipped++;
                 looked++;
             } else if (take(reader, sequence, waitsForRepair)) {
@@ -81,6 +81,14 @@ final class PageRead {
             next = up ? sequence + 1 : sequence - 1;
         }
         return false;
+    }
+
+    /// A resent copy is no message of the station, and is shown only if it alone is asked for.
+    private boolean isHiddenCopy(PartitionView stream, long sequence) {
+        boolean isAskedFor = request.start() == BrowseRequest.Start.SEQUENCE
+                && request.at() == sequence
+                && request.messagesMax() == 1;
+        return !isAskedFor && stream.recipientOf(sequence) != null;
     }
 
     BrowsePage page() {

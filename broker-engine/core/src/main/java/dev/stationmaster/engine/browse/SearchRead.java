@@ -121,7 +121,7 @@ final class SearchRead {
                 return;
             }
             next = behind(sequence);
-            if (schedules.continuesRun(stream, sequence)) {
+            if (schedules.continuesRun(stream, sequence) || stream.recipientOf(sequence) != null) {
                 skipped++;
                 continue;
             }

@@ -10,6 +10,7 @@ import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.PartitionNames;
 import dev.stationmaster.engine.meta.StationRef;
@@ -183,6 +184,15 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                 Thread::startVirtualThread);
     }
 
+    @Override
+    public CompletableFuture<Void> removeResent(PartitionView partition, String consumer, List<Long> sequences) {
+        long streamId = partition.streamId();
+        return CompletableFuture.runAsync(
+                () -> store.ifPresent(
+                        rows -> rows.removeGroups(rows.marksOfGroup(streamId, groupOf(consumer), sequences))),
+                Thread::startVirtualThread);
+    }
+
     /// A node that has just started may lead a group before it has read again what the group's streams are for.
     private boolean isNamed(long streamId) {
         StreamRef stream = directory.stream(streamId);
@@ -328,6 +338,14 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
         if (owner == null || stream == null || RESENT.equals(producer)) {
             return null;
         }
+        Map<String, List<String>> headers = headerMap(message.headers());
+        headers.keySet().removeIf(ResentCopies::isOwnHeader);
+        if (stream.station().isEmpty()
+                || !message.subject().equals(stream.name() + ".final")
+                || headers.containsKey(ResendCopier.KEY_HEADER)) {
+            // For a resend, which can outlast the message.
+            headers.put(ResentCopies.SUBJECT_HEADER, List.of(message.subject()));
+        }
         return new NewDeadLetter(
                 owner,
                 Math.max(1, stream.partition()),
@@ -338,7 +356,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                 reason,
                 deliveries,
                 producer == null ? "unknown" : producer,
-                headerMap(message.headers()),
+                headers,
                 message.payload(),
                 instant(message.timeNanos()),
                 at);

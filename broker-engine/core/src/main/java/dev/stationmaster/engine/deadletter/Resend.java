@@ -2,9 +2,12 @@ package dev.stationmaster.engine.deadletter;
 
 import dev.stationmaster.engine.contract.HeaderEdit;
 import dev.stationmaster.engine.contract.ResentHeaders;
-import dev.stationmaster.engine.message.HeaderBlock;
-import dev.stationmaster.engine.message.HeaderBlock.Header;
-import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.error.JetStreamError;
+import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.replication.Outcome.Duplicate;
+import dev.stationmaster.engine.replication.Outcome.Refused;
+import dev.stationmaster.engine.replication.Outcome.Stored;
+import dev.stationmaster.engine.replication.Outcome.Unknown;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
@@ -12,122 +15,183 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends dead letters once more to the groups that failed, on subjects of their own: not stored, without a
-/// reply subject, so that the SDK acknowledges them by id. One large letter is in memory at a time.
-/// Called on threads that may block.
+/// Sends dead letters again to the groups that failed them, through the [ResendCopier]. It falls back to
+/// [DirectResend] during a rolling upgrade, and for a group that does not exist. Called on threads that may block.
 public final class Resend {
-    private static final Set<String> REPLACED_HEADERS =
-            Set.of("$memphis_producedBy", "producedBy", "$memphis_pm_id", "$memphis_pm_cg_name");
-
     private static final Logger LOG = LoggerFactory.getLogger(Resend.class);
-    private static final String PREFIX = "$memphis_dls_";
+    private static final long IN_FLIGHT_BYTES_MAX = 8L << 20;
+    private static final long TIMEOUT_SECONDS = 6;
 
     private final DeadLetterStore store;
-    private final Router router;
+    private final DirectResend direct;
+    private final @Nullable ResendCopier copier;
     private final LongAdder sent = new LongAdder();
 
+    /// Sends only directly.
     public Resend(DeadLetterStore store, Router router) {
-        this.store = store;
-        this.router = router;
+        this(store, router, null);
     }
 
-    /// What became of one letter.
+    public Resend(DeadLetterStore store, Router router, @Nullable ResendCopier copier) {
+        this.store = store;
+        this.direct = new DirectResend(router);
+        this.copier = copier;
+    }
+
+    /// What became of one dead letter.
     public enum Outcome {
-        /// A member of some group got it.
         SENT,
-        /// Nobody listened for it; it stays.
+        /// Its group does not exist or cannot store a copy yet, and no member was subscribed.
         NO_MEMBER,
         /// It is no dead letter any more.
         GONE,
         /// An earlier call had sent it; this one did not.
         MARKED_BEFORE,
-        /// It could not be sent, as the log tells; it stays.
+        /// Its groups have yet to finish an earlier resend.
+        WAITING,
+        /// Its stream has no leader or no room now.
+        UNAVAILABLE,
         FAILED
     }
 
-    /// Letters that anybody sent at `since` or later are not sent again. So one wish may be repeated, by
-    /// whoever did not hear the answer, and each letter leaves once. It leaves twice only where this node or the
-    /// metadata went away just after it.
-    ///
-    /// @return by id, in the order of `ids`
+    /// @param outcomes by ID, in the order of the request
+    /// @param reasons of those that are unavailable or have failed, where one is known
+    public record Result(Map<Long, Outcome> outcomes, Map<Long, String> reasons) {}
+
+    /// As [#send], without edits.
     public Map<Long, Outcome> resend(Collection<Long> ids, Instant since) {
-        return resend(ids, since, List.of());
+        return send(ids, since, List.of()).outcomes();
     }
 
-    /// The same with edited headers. The dead letters keep theirs.
-    public Map<Long, Outcome> resend(Collection<Long> ids, Instant since, List<HeaderEdit> edits) {
-        Set<Long> failed = new HashSet<>();
-        Map<Long, Outcome> outcomes = new LinkedHashMap<>();
-        store.resend(ids, since, letter -> reachesMember(letter, edits, failed)).forEach((id, outcome) -> {
-            outcomes.put(
-                    id,
-                    switch (outcome) {
-                        case SENT -> Outcome.SENT;
-                        case UNSENT -> failed.contains(id) ? Outcome.FAILED : Outcome.NO_MEMBER;
-                        case MARKED_BEFORE -> Outcome.MARKED_BEFORE;
-                        case GONE -> Outcome.GONE;
-                    });
-        });
-        sent.add(Collections.frequency(outcomes.values(), Outcome.SENT));
-        return outcomes;
-    }
-
-    private boolean reachesMember(DeadLetter letter, List<HeaderEdit> edits, Set<Long> failed) {
-        try {
-            return reachesMember(letter, edits);
-        } catch (RuntimeException e) {
-            LOG.error("Failed to resend dead letter {}", letter.id(), e);
-            failed.add(letter.id());
-            return false;
+    /// Dead letters that were sent at `since` or later are not sent again, so a request can be repeated.
+    ///
+    /// @param edits apply to what is sent; the dead letters keep their headers
+    public Result send(Collection<Long> ids, Instant since, List<HeaderEdit> edits) {
+        Batch batch = new Batch(edits);
+        if (copier != null && copier.isAvailable()) {
+            // Marks nothing: a dead letter counts as resent only once its copy is stored.
+            store.resend(ids, since, letter -> {
+                batch.startCopies(copier, letter);
+                return false;
+            });
+            batch.awaitCopies();
         }
+        Map<Long, Outcome> outcomes = new LinkedHashMap<>();
+        store.resend(ids, since, letter -> batch.finish(letter) == Outcome.SENT)
+                .forEach((id, marked) -> outcomes.put(
+                        id,
+                        switch (marked) {
+                            case SENT, UNSENT -> batch.finished.getOrDefault(id, Outcome.FAILED);
+                            case MARKED_BEFORE -> Outcome.MARKED_BEFORE;
+                            // A fast consumer has finished the copy already.
+                            case GONE -> batch.copies.containsKey(id) ? Outcome.SENT : Outcome.GONE;
+                        }));
+        sent.add(Collections.frequency(outcomes.values(), Outcome.SENT));
+        return new Result(outcomes, batch.reasons);
     }
 
-    /// Letters sent since the start.
+    /// Dead letters sent since the start.
     public long sent() {
         return sent.sum();
     }
 
-    private boolean reachesMember(DeadLetter letter, List<HeaderEdit> edits) {
-        boolean taken = false;
-        for (String group : letter.groups()) {
-            taken |= resend(letter, group, headers(letter, group, edits));
+    /// The state of one request.
+    private final class Batch {
+        final Map<Long, Map<String, CompletableFuture<dev.stationmaster.engine.replication.Outcome>>> copies =
+                new HashMap<>();
+        final Map<Long, Outcome> finished = new HashMap<>();
+        final Map<Long, String> reasons = new HashMap<>();
+        private final List<HeaderEdit> edits;
+        private final List<CompletableFuture<?>> inFlight = new ArrayList<>();
+        private long inFlightBytes;
+
+        Batch(List<HeaderEdit> edits) {
+            this.edits = edits;
         }
-        return taken;
-    }
 
-    private boolean resend(DeadLetter letter, String group, byte[] headers) {
-        String station = letter.station().replace('.', '#');
-        String member = group.replace('.', '#');
-        boolean current = deliver(PREFIX + station + "." + member, headers, letter.payload());
-        boolean older = deliver(PREFIX + station + "_" + member, headers, letter.payload());
-        return current || older;
-    }
+        void startCopies(ResendCopier with, DeadLetter letter) {
+            try {
+                List<Map.Entry<String, String>> headers = editedHeaders(letter);
+                for (String group : letter.groups()) {
+                    var copy = with.store(letter, group, headers)
+                            .completeOnTimeout(new Unknown(true, "timed out"), TIMEOUT_SECONDS, TimeUnit.SECONDS);
+                    copies.computeIfAbsent(letter.id(), _ -> new HashMap<>()).put(group, copy);
+                    inFlight.add(copy);
+                    inFlightBytes += letter.size();
+                }
+            } catch (RuntimeException e) {
+                fail(letter, e);
+            }
+            if (inFlightBytes > IN_FLIGHT_BYTES_MAX) {
+                awaitCopies();
+            }
+        }
 
-    private boolean deliver(String subject, byte[] headers, byte[] payload) {
-        return router.deliver(subject, new Message(subject, "", headers, payload));
-    }
+        void awaitCopies() {
+            inFlight.forEach(CompletableFuture::join);
+            inFlight.clear();
+            inFlightBytes = 0;
+        }
 
-    private static byte[] headers(DeadLetter letter, String group, List<HeaderEdit> edits) {
-        List<Map.Entry<String, String>> stored = DeadLetterWriter.headerList(letter.headers()).stream()
-                .map(header -> Map.entry(header.name(), header.value()))
-                .toList();
-        List<Header> headers = new ArrayList<>();
-        ResentHeaders.edit(stored, edits)
-                .forEach(header -> headers.add(new Header(header.getKey(), header.getValue())));
-        // A message that was republished from an earlier resend has its ID, and clients acknowledge the first.
-        headers.removeIf(header -> REPLACED_HEADERS.contains(header.name()));
-        headers.add(new Header("$memphis_pm_id", Long.toString(letter.id())));
-        headers.add(new Header("$memphis_pm_cg_name", group));
-        headers.add(new Header("$memphis_producedBy", "$memphis_dls"));
-        return HeaderBlock.of(headers);
+        Outcome finish(DeadLetter letter) {
+            if (!finished.containsKey(letter.id())) {
+                try {
+                    List<Outcome> ofGroups = letter.groups().stream()
+                            .map(group -> finish(letter, group))
+                            .toList();
+                    finished.put(
+                            letter.id(),
+                            List.of(Outcome.UNAVAILABLE, Outcome.FAILED, Outcome.SENT, Outcome.WAITING).stream()
+                                    .filter(ofGroups::contains)
+                                    .findFirst()
+                                    .orElse(Outcome.NO_MEMBER));
+                } catch (RuntimeException e) {
+                    fail(letter, e);
+                }
+            }
+            return finished.getOrDefault(letter.id(), Outcome.FAILED);
+        }
+
+        private Outcome finish(DeadLetter letter, String group) {
+            var copy = copies.getOrDefault(letter.id(), Map.of()).get(group);
+            return switch (copy == null ? new Refused(JetStreamErrors.CONSUMER_NOT_FOUND) : copy.join()) {
+                case Stored _ -> Outcome.SENT;
+                // Without a mark, an interrupted request has stored it.
+                case Duplicate _ -> letter.resent().at() == null ? Outcome.SENT : Outcome.WAITING;
+                case Refused(JetStreamError error)
+                when error.equals(JetStreamErrors.CONSUMER_NOT_FOUND)
+                        || error.equals(JetStreamErrors.STREAM_NOT_FOUND) ->
+                    direct.send(letter, group, editedHeaders(letter)) ? Outcome.SENT : Outcome.NO_MEMBER;
+                case Refused(JetStreamError error) -> {
+                    reasons.put(letter.id(), error.description());
+                    yield error.code() == 503 ? Outcome.UNAVAILABLE : Outcome.FAILED;
+                }
+                default -> Outcome.UNAVAILABLE;
+            };
+        }
+
+        private List<Map.Entry<String, String>> editedHeaders(DeadLetter letter) {
+            return ResentHeaders.edit(
+                    DeadLetterWriter.headerList(letter.headers()).stream()
+                            .map(header -> Map.entry(header.name(), header.value()))
+                            .toList(),
+                    edits);
+        }
+
+        private void fail(DeadLetter letter, RuntimeException cause) {
+            LOG.error("Failed to resend dead letter {}", letter.id(), cause);
+            finished.put(letter.id(), Outcome.FAILED);
+        }
     }
 }

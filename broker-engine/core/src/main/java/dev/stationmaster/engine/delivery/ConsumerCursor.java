@@ -21,6 +21,7 @@ final class ConsumerCursor {
     private final DeliveryState state;
     private List<String> patterns;
     private SubjectFilter filter;
+    private boolean isUnfiltered;
 
     /// Whether [KeyedConsumers] reports each matching message, so that the others need not be looked at.
     private boolean isIndexed;
@@ -44,6 +45,7 @@ final class ConsumerCursor {
         this.state = state;
         this.patterns = config.selection();
         this.filter = SubjectFilter.of(patterns);
+        this.isUnfiltered = config.filters().isEmpty();
         this.isIndexed = KeyedConsumers.isKeyed(config);
         this.courseFrom = start.courseFrom();
         start.chosen().forEach(chosen::add);
@@ -53,6 +55,7 @@ final class ConsumerCursor {
     void configure(ConsumerConfig changed) {
         patterns = changed.selection();
         filter = SubjectFilter.of(patterns);
+        isUnfiltered = changed.filters().isEmpty();
         isIndexed = KeyedConsumers.isKeyed(changed);
         invalidate();
     }
@@ -117,7 +120,7 @@ final class ConsumerCursor {
         if (sequence > stats.lastSequence()) {
             return 0;
         }
-        if (patterns.isEmpty() && stats.deletedCount() == 0) {
+        if (isUnfiltered && stats.deletedCount() == 0 && !partition.hasCopies()) {
             return stats.lastSequence() - Math.max(sequence, stats.firstSequence()) + 1;
         }
         return partition.count(sequence, patterns);

@@ -26,6 +26,11 @@ public interface DeadLetterSink {
         return CompletableFuture.completedFuture(Set.of());
     }
 
+    /// Deletes the consumer's dead letters of these messages, whose resent copies it has finished. Must not block.
+    default CompletableFuture<Void> removeResent(PartitionView partition, String consumer, List<Long> sequences) {
+        return CompletableFuture.completedFuture(null);
+    }
+
     /// With its stream a message's dead letter goes too.
     void onStreamDeleted(long streamId);
 

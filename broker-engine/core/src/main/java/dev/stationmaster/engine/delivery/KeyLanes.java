@@ -73,6 +73,20 @@ final class KeyLanes {
         return lane;
     }
 
+    /// Puts a message in front of another one of its key, or at the end if the lane lacks that.
+    Lane addBefore(String key, long sequence, long successor, long nowTicks) {
+        Lane lane = add(key, sequence, nowTicks);
+        int at = lane.start;
+        while (at < lane.end - 1 && lane.sequences[at] != successor) {
+            at++;
+        }
+        byHead.remove(lane.head());
+        System.arraycopy(lane.sequences, at, lane.sequences, at + 1, lane.end - 1 - at);
+        lane.sequences[at] = sequence;
+        byHead.put(lane.head(), lane);
+        return lane;
+    }
+
     boolean has(String key) {
         return byKey.containsKey(key);
     }

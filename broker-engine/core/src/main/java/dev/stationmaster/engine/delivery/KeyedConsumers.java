@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.subject.SubjectTree;
 import java.util.HashMap;
@@ -29,8 +30,9 @@ final class KeyedConsumers {
             others.add(consumer);
             return;
         }
-        indexed.put(consumer, consumer.config().filters());
-        for (String filter : consumer.config().filters()) {
+        List<String> selection = consumer.config().selection();
+        indexed.put(consumer, selection);
+        for (String filter : selection) {
             Set<ConsumerDelivery> matching = byFilter.get(filter);
             if (matching == null) {
                 matching = new LinkedHashSet<>();
@@ -64,8 +66,11 @@ final class KeyedConsumers {
             }
             for (Set<ConsumerDelivery> matching : byFilter.match(subject)) {
                 for (ConsumerDelivery consumer : matching) {
-                    consumer.cursor.onMatch(sequence);
-                    matched.add(consumer);
+                    if (!ResentCopies.isCopy(subject)
+                            || ResentCopies.consumerOf(subject).equals(consumer.name())) {
+                        consumer.cursor.onMatch(sequence);
+                        matched.add(consumer);
+                    }
                 }
             }
         }

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.delivery;
 
+import dev.stationmaster.engine.consumer.Resends;
 import dev.stationmaster.engine.contract.KeyOrderStatus;
 import dev.stationmaster.engine.contract.KeyOrderStatus.BlockedKey;
 import dev.stationmaster.engine.contract.KeyOrderStatus.State;
@@ -15,6 +16,7 @@ import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +53,15 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
     /// Messages from `scanFrom` on that the replicas may still count as pending, also if they are settled here.
     private final SequenceSet unscanned = new SequenceSet();
 
-    /// The dead letters that were put into the lanes at the start.
-    private final SequenceSet inheritedHolds = new SequenceSet();
+    /// The messages that were put into the lanes ahead of the scan: the dead letters that held keys at the start,
+    /// and resent copies.
+    private final SequenceSet placedEarly = new SequenceSet();
+
+    /// With full lanes: where the search for the copy of a held dead letter continues, and up to where the waiting
+    /// messages were passed over to reach one.
+    private long copySearchFrom = 1;
+
+    private long passedThrough;
 
     private long scanFrom = 1;
     private long removalsPruned;
@@ -73,7 +82,7 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
         this.fence = new DeliveryFence(consumer.context, consumer.stream.takeoverEndTicks(), this::deliverSoon);
         replicated.heldKeys().forEach((sequence, heldKey) -> {
             lanes.add(heldKey, sequence, consumer.context.ticker());
-            inheritedHolds.add(sequence);
+            placedEarly.add(sequence);
         });
         replicated.forEachPending((sequence, _) -> unscanned.add(sequence));
         state.sortPending();
@@ -126,6 +135,9 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
                 work--;
             } else if (canScan()) {
                 work -= scanNext();
+            } else if (nextReleasingCopy() != 0) {
+                approachReleasingCopy();
+                work--;
             } else {
                 maybeSchedulePrune();
                 return null;
@@ -190,15 +202,18 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
                 : replicated.heldKeys().get(sequence);
         scanFrom = sequence + 1;
         unscanned.remove(sequence);
+        long held = heldOriginOf(sequence);
         if (isWaiting) {
-            waiting.passOver(sequence, found != null && !lanes.has(found));
+            waiting.passOver(sequence, found != null && (!lanes.has(found) || lanes.withHead(held) != null));
         }
         if (found == null) {
             if (isOpen) {
                 // It is gone, and this forgets it.
                 waiting.loadWaiting(sequence);
             }
-        } else if (!inheritedHolds.contains(sequence)) {
+        } else if (held != 0 && !placedEarly.contains(sequence)) {
+            placeBeforeOrigin(sequence, held);
+        } else if (!placedEarly.contains(sequence)) {
             Lane lane = lanes.add(found, sequence, consumer.context.ticker());
             if (lane.backlog() == 0) {
                 classifyHead(sequence);
@@ -207,6 +222,48 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
             }
         }
         return message == null ? 1 : 1 + message.payload().length / BYTES_PER_WORK;
+    }
+
+    /// The dead letter that this resent copy repeats, if that holds a key; otherwise 0.
+    private long heldOriginOf(long sequence) {
+        Resends resends = replicated.resends();
+        long origin = resends == null ? 0 : resends.originOf(sequence);
+        return origin != 0 && replicated.heldKeys().containsKey(origin) ? origin : 0;
+    }
+
+    /// The copy takes its dead letter's turn, also if an edit has changed its key.
+    private void placeBeforeOrigin(long copy, long origin) {
+        String heldKey = Objects.requireNonNull(replicated.heldKeys().get(origin));
+        lanes.addBefore(heldKey, copy, origin, consumer.context.ticker());
+        classifyHead(copy);
+    }
+
+    /// The next copy that would release a held key, beyond the full look-ahead; 0 for none.
+    private long nextReleasingCopy() {
+        Resends resends = replicated.resends();
+        if (resends == null || !lanes.isFull() || replicated.heldKeys().isEmpty()) {
+            return 0;
+        }
+        long copy = resends.nextCopy(Math.max(copySearchFrom, scanFrom));
+        while (copy != 0 && heldOriginOf(copy) == 0) {
+            copySearchFrom = copy + 1;
+            copy = resends.nextCopy(copySearchFrom);
+        }
+        return copy;
+    }
+
+    /// Passes over one message without reading it, or places the copy once it is reached.
+    private void approachReleasingCopy() {
+        long copy = nextReleasingCopy();
+        long next = waiting.nextFrom(Math.max(passedThrough + 1, scanFrom));
+        if (next != 0 && next <= copy) {
+            waiting.passOver(next, next == copy);
+            passedThrough = next;
+        } else {
+            copySearchFrom = copy + 1;
+            placedEarly.add(copy);
+            placeBeforeOrigin(copy, heldOriginOf(copy));
+        }
     }
 
     private @Nullable StoredMessage read(long sequence) {
@@ -303,7 +360,7 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
 
     @Override
     public void onReleased(long sequence) {
-        if (sequence >= scanFrom) {
+        if (sequence >= scanFrom && !placedEarly.contains(sequence)) {
             unscanned.add(sequence);
         } else {
             classifyHead(sequence);
@@ -312,11 +369,14 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
 
     @Override
     public boolean hasCandidate() {
-        return !isStalled() && (!ready.isEmpty() || canScan());
+        return !isStalled() && (!ready.isEmpty() || canScan() || nextReleasingCopy() != 0);
     }
 
     @Override
     public long available() {
+        if (ready.isEmpty() && nextReleasingCopy() != 0) {
+            return 1;
+        }
         return ready.size() + (canScan() ? Math.max(1, waiting.estimate() - lanes.backlog() - ready.size()) : 0);
     }
 

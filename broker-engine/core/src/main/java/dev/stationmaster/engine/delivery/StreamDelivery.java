@@ -36,6 +36,7 @@ public final class StreamDelivery {
     private final WaitingReads reads;
     private final StreamCopiers copies;
     private final DeliveryRecorder deliveryRecorder;
+    private final FinishedResends finishedResends = new FinishedResends(this);
     private long storedCount;
     private long takeoverEndTicks = Long.MIN_VALUE;
     private boolean closed;
@@ -59,6 +60,7 @@ public final class StreamDelivery {
         }
         for (ConsumerView view : partition.consumers()) {
             openReplicated(view).awaitReconnect();
+            finishedResends.drain(view.name());
         }
     }
 
@@ -158,6 +160,7 @@ public final class StreamDelivery {
         if (desk == null) {
             openReplicated(view);
             tell(view.config(), Advisories.Action.CREATED);
+            finishedResends.drain(name);
         } else if (needsReopening(desk.config(), view.config())) {
             if (!desk.isRetired()) {
                 desk.retireForRestart(() -> reopen(name));
@@ -328,6 +331,10 @@ public final class StreamDelivery {
         return consumer;
     }
 
+    public void onResendsFinished(String consumer) {
+        finishedResends.drain(consumer);
+    }
+
     public void onConsumerDeleted(String name) {
         close(name, CloseReason.DELETED);
     }
@@ -409,6 +416,7 @@ public final class StreamDelivery {
     public void closeAll(CloseReason reason) {
         closed = true;
         deliveryRecorder.close();
+        finishedResends.close();
         reads.close();
         copies.close();
         List.copyOf(consumers.keySet()).forEach(name -> close(name, reason));

@@ -9,6 +9,8 @@ import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.ReplayTicket;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.PartitionNames;
 import dev.stationmaster.engine.meta.StationRef;
@@ -23,6 +25,7 @@ import dev.stationmaster.engine.router.StreamSink;
 import dev.stationmaster.engine.stream.HeaderRules;
 import dev.stationmaster.engine.stream.StreamFeatures;
 import dev.stationmaster.engine.stream.StreamState;
+import dev.stationmaster.engine.subject.SubjectPattern;
 import dev.stationmaster.engine.time.Ticker;
 import java.util.List;
 import java.util.Locale;
@@ -135,7 +138,17 @@ public final class Ingest implements StreamSink {
             refuse(stream.name(), message, JetStreamErrors.INSUFFICIENT_RESOURCES);
             return true;
         }
+        if (isReplayed(said) && (from.internal() || from.user().equals("root"))) {
+            byte[] verbatim = HeaderCheck.known(message.headers(), List.of());
+            OutcomeHandler handler = message.hasReply() ? answer(stream.name(), message, from, null) : silent;
+            replay(stream, new Message(subject, "", verbatim, message.payload()), handler);
+            return true;
+        }
         byte[] headers = HeaderCheck.known(message.headers(), said);
+        if (isReplayed(said)) {
+            // Stored, it could be republished with a node's rights.
+            headers = HeaderBlock.without(headers, ReplayTicket.HEADER);
+        }
         if (FeatureHeaders.isAnyIn(said)) {
             offerWithFeatures(stream, message, new Message(subject, message.reply(), headers, message.payload()), from);
         } else {
@@ -147,9 +160,56 @@ public final class Ingest implements StreamSink {
         return true;
     }
 
+    private static boolean isReplayed(List<Header> said) {
+        return !said.isEmpty() && said.stream().anyMatch(header -> header.name().equals(ReplayTicket.HEADER));
+    }
+
+    /// Stores a message with a [ReplayTicket], and reports the outcome once, on any thread.
+    public void replay(StreamRef stream, Message message, OutcomeHandler handler) {
+        JetStreamError problem = groups.hasRoom(stream.group())
+                ? groups.tryRefuseForMemory(stream.group())
+                : JetStreamErrors.INSUFFICIENT_RESOURCES;
+        if (!groups.features().allows(ResentCopies.FEATURE_LEVEL)) {
+            problem = groups.features().refusal("a replay", ResentCopies.FEATURE_LEVEL);
+        }
+        if (problem != null) {
+            handler.onOutcome(new Outcome.Refused(problem));
+            return;
+        }
+        PartitionCommand append = new PartitionCommand.Append(
+                stream.id(), message.subject(), message.headers(), message.payload(), HeaderRules.REPLAY);
+        routes.publish(stream, append, !directory.isInMemory(stream), handler);
+    }
+
+    /// Serves a request on [ResentCopies#SUBJECTS].
+    public void onResendRequest(Message request, ClientIdentity from) {
+        String[] names =
+                request.subject().substring(ResentCopies.SUBJECTS.length()).split("\\.", 2);
+        StreamRef stream = directory.stream(names[0]);
+        if (!from.internal() && !from.user().equals("root")) {
+            replyWithError(names[0], request, JetStreamErrors.BAD_REQUEST.about("only root may resend a message"));
+        } else if (stream == null) {
+            replyWithError(names[0], request, JetStreamErrors.STREAM_NOT_FOUND);
+        } else if (!SubjectPattern.isValidSubject(
+                ResentCopies.deliveredSubject(ResentCopies.subjectFor(names[1]), request.headers()))) {
+            replyWithError(names[0], request, JetStreamErrors.BAD_REQUEST.about("the copy has no valid subject"));
+        } else {
+            byte[] headers = HeaderCheck.known(request.headers(), List.of());
+            replay(
+                    stream,
+                    new Message(ResentCopies.subjectFor(names[1]), "", headers, request.payload()),
+                    request.hasReply() ? answer(stream.name(), request, from, null) : silent);
+        }
+    }
+
     /// Stores a message of a client inside this node, and reports the outcome once, on any thread. The caller has
     /// validated its schema, and its headers except for a station's TTL and schedule.
     public void append(StreamRef stream, Message message, ClientIdentity from, OutcomeHandler handler) {
+        List<Header> said = HeaderBlock.headersOf(message.headers(), "Nats-");
+        if (isReplayed(said)) {
+            replay(stream, message, handler);
+            return;
+        }
         JetStreamError problem = null;
         if (!groups.isUnconstrained() && !ReserveAdmission.admits(message.subject(), message.headers())) {
             problem = groups.hasRoom(stream.group())
@@ -158,9 +218,7 @@ public final class Ingest implements StreamSink {
         }
         HeaderRules rules = stream.station().isEmpty() ? HeaderRules.PLAIN : HeaderRules.STATION;
         Message stored = message;
-        if (problem == null
-                && rules == HeaderRules.STATION
-                && FeatureHeaders.isAnyIn(HeaderBlock.headersOf(message.headers(), "Nats-"))) {
+        if (problem == null && rules == HeaderRules.STATION && FeatureHeaders.isAnyIn(said)) {
             FeatureHeaders headers = new FeatureHeaders(stream, FeatureHeaders.OF_STATIONS, groups.features());
             problem = headers.problem(message, from);
             stored = authors.stamp(headers.stored(message), from);

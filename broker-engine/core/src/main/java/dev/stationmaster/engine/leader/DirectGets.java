@@ -12,6 +12,7 @@ import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.jsapi.RequestShape;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.sequence.SequenceSet;
@@ -95,7 +96,7 @@ final class DirectGets {
             return partition.loadLast(query.lastBySubject());
         }
         long start = startSequence(partition, query);
-        return query.nextBySubject().isEmpty() ? partition.load(start) : partition.loadNext(start, query.filters());
+        return query.nextBySubject().isEmpty() ? partition.load(start) : partition.loadNext(start, published(query));
     }
 
     private static long startSequence(PartitionView partition, MessageQuery query) {
@@ -113,9 +114,13 @@ final class DirectGets {
         return query.upToSequence() == 0 ? last : Math.min(query.upToSequence(), last);
     }
 
+    private static List<String> published(MessageQuery query) {
+        return ResentCopies.selection(query.filters(), "");
+    }
+
     private void sendRange(PartitionView partition, MessageQuery query, String reply) {
         long start = startSequence(partition, query);
-        List<String> filters = query.filters();
+        List<String> filters = published(query);
         List<StoredMessage> batch = load(partition, query, start, from -> partition.next(from, filters));
         if (batch.isEmpty()) {
             answers.sendStatus(reply, NOT_FOUND);

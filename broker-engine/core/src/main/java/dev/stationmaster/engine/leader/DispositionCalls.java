@@ -2,15 +2,19 @@ package dev.stationmaster.engine.leader;
 
 import dev.stationmaster.engine.browse.DispositionLookup;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Range;
+import dev.stationmaster.engine.consumer.Resends;
 import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.contract.DispositionQuery;
 import dev.stationmaster.engine.contract.DispositionUpdate;
 import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.StreamDelivery;
 import dev.stationmaster.engine.message.Disposition;
+import dev.stationmaster.engine.message.RemovalCause;
+import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.ResolveDeadLetters;
+import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.engine.subject.SubjectPattern;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,7 +55,7 @@ final class DispositionCalls {
             if (consumer == null || replicated == null) {
                 return Optional.empty();
             }
-            List<String> filters = replicated.config().selection();
+            List<String> filters = replicated.config().subjects();
             return filters.isEmpty() || filters.stream().anyMatch(filter -> SubjectPattern.matches(filter, subject))
                     ? Optional.of(label(consumer, replicated, sequence))
                     : Optional.empty();
@@ -60,10 +64,31 @@ final class DispositionCalls {
 
     /// As in the ledger, a settlement counts once it is replicated.
     private static String label(ConsumerDelivery consumer, ConsumerView replicated, long sequence) {
+        Resends resends = replicated.resends();
+        if (resends != null && resends.isOpen(sequence)) {
+            long copy = resends.copyOf(sequence, consumer.state().deliveredStream());
+            return copy != 0 && consumer.isInFlight(copy) ? DispositionQuery.IN_FLIGHT : DispositionQuery.WAITING;
+        }
+        if (mayBeForeignCopy(consumer.partition(), replicated, sequence)) {
+            return Disposition.NOT_RECORDED.label();
+        }
         if (!consumer.partition().has(sequence) || !replicated.needs(sequence)) {
             return replicated.disposition(sequence).label();
         }
         return consumer.isInFlight(sequence) ? DispositionQuery.IN_FLIGHT : DispositionQuery.WAITING;
+    }
+
+    /// A consumer passes the copies for others as if it had acknowledged them. With retention by limits, only
+    /// copies are removed as consumed.
+    private static boolean mayBeForeignCopy(PartitionView partition, ConsumerView consumer, long sequence) {
+        String recipient = partition.recipientOf(sequence);
+        if (recipient != null) {
+            return !recipient.equals(consumer.name());
+        }
+        return partition.config().retention() == Retention.LIMITS
+                && !partition.has(sequence)
+                && partition.removalCause(sequence).equals(Optional.of(RemovalCause.CONSUMED))
+                && consumer.disposition(sequence) == Disposition.ACKNOWLEDGED;
     }
 
     static void update(StreamDelivery stream, DispositionUpdate update, Consumer<ConsumerResult> then) {

@@ -337,6 +337,8 @@ public final class GroupLeader implements LeaderSide {
                 open(partition).onConsumerDeleted(consumer);
             case Effect.BacklogDeleted backlog -> onBacklogDeleted.accept(backlog);
             case Effect.DeadLettered letter -> bring(letter);
+            case Effect.ResendsFinished(var _, String consumer) ->
+                open(partition).onResendsFinished(consumer);
             case Effect.OutboxFull(var _, ExhaustedMessage message) -> {
                 ConsumerDelivery consumer = open(partition).consumer(message.consumer());
                 if (consumer != null) {

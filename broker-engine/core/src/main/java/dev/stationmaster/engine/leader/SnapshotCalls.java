@@ -9,6 +9,7 @@ import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.jsapi.archive.ArchiveWriter;
 import dev.stationmaster.engine.leader.InfoAnswers.StreamDetails;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.subject.SubjectPattern;
 import java.time.Duration;
 import java.util.HashMap;
@@ -62,6 +63,9 @@ final class SnapshotCalls {
         ObjectNode state = (ObjectNode) answer.get("state");
         boolean natsFormat =
                 body.word("format", "nats", Set.of("nats", "stationmaster")).equals("nats");
+        if (natsFormat && stream.partition().hasCopies()) {
+            state.put("messages", stream.partition().count(1, ResentCopies.selection(List.of(), "")));
+        }
         SnapshotSender desk = new SnapshotSender(
                 stream.context(),
                 stream.partition(),

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.jsapi.Answers;
 import dev.stationmaster.engine.jsapi.archive.ArchiveWriter;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.RepairWait;
 import dev.stationmaster.engine.partition.StoredMessage;
@@ -24,6 +25,7 @@ final class SnapshotSender {
     private static final long SUBSCRIBER_POLL_NANOS = 10_000_000L;
     private static final int SUBSCRIBER_POLLS = 1000;
     private static final int WILDCARD_POLLS = 200;
+    private static final List<String> PUBLISHED = ResentCopies.selection(List.of(), "");
     private static final int MESSAGES_PER_TURN = 4096;
     private static final byte[] NOTHING = {};
 
@@ -160,7 +162,8 @@ final class SnapshotSender {
     /// they compress well.
     private void fill() {
         for (int count = 0; !finished && made.size() < chunkBytes && count < MESSAGES_PER_TURN; count++) {
-            StoredMessage message = next > through ? null : partition.loadNext(next, List.of());
+            StoredMessage message =
+                    next > through ? null : partition.loadNext(next, writer.keepsCopies() ? List.of() : PUBLISHED);
             if (message == null || message.sequence() > through) {
                 made.writeBytes(writer.end());
                 finished = true;

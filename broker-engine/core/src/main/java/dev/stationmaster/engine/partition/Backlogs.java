@@ -1,10 +1,12 @@
 package dev.stationmaster.engine.partition;
 
 import dev.stationmaster.engine.consumer.ConsumerState;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.stream.StreamState;
 import dev.stationmaster.engine.stream.SubjectFilter;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /// Counts parts of a consumer's backlog: the stored messages that it has yet to settle, delivered or not. Ranges
@@ -36,8 +38,13 @@ final class Backlogs {
     long countThrough(ConsumerEntry consumer, long sequence, ToLongFunction<SubjectFilter> matching) {
         long from = firstOfRange(consumer.state());
         return from <= stream.firstSequence()
-                ? matching.applyAsLong(consumer.selection()) - settledAhead(consumer, from, sequence)
+                ? matching.applyAsLong(selectionOf(consumer)) - settledAhead(consumer, from, sequence)
                 : countThrough(consumer, sequence);
+    }
+
+    /// Without copies in the stream, the simpler filter gives the same result.
+    private SubjectFilter selectionOf(ConsumerEntry consumer) {
+        return stream.hasCopies() ? SubjectFilter.of(consumer.config().selection()) : consumer.subjects();
     }
 
     private long undeliveredThrough(ConsumerEntry consumer, long to) {
@@ -95,13 +102,14 @@ final class Backlogs {
 
     /// The undelivered messages of the backlog that the new filter does not match.
     long skippedByFilter(ConsumerEntry consumer, SubjectFilter next) {
-        SubjectFilter current = consumer.selection();
+        SubjectFilter current = consumer.subjects();
         if (next.isAll() || (!current.isAll() && next.patterns().containsAll(current.patterns()))) {
             return 0;
         }
         long[] skipped = {0};
         long from = Math.max(stream.firstSequence(), consumer.state().deliveredStreamSequence() + 1);
-        files.log().visit(from, stream.lastSequence(), current.and(next.negate()), sequence -> {
+        Predicate<String> dropped = current.and(next.negate()).and(subject -> !ResentCopies.isCopy(subject));
+        files.log().visit(from, stream.lastSequence(), dropped, sequence -> {
             skipped[0] += stream.has(sequence) && consumer.state().needs(sequence) ? 1 : 0;
             return true;
         });
@@ -109,6 +117,6 @@ final class Backlogs {
     }
 
     private boolean matches(ConsumerEntry consumer, long sequence) {
-        return consumer.selection().isAll() || consumer.selects(files.subject(sequence));
+        return (consumer.subjects().isAll() && !stream.hasCopies()) || consumer.selects(files.subject(sequence));
     }
 }

@@ -199,7 +199,8 @@ final class CommandApplier {
         long timeNanos = moves.timeOf(streamId, groupTimeNanos);
         return inStream(streamId, stream -> {
             stream.rate().add(headers.length + payload.length, groupTimeNanos);
-            return acknowledgement(stream, stream.appender().append(subject, headers, payload, rules, timeNanos));
+            Outcome outcome = stream.appender().append(subject, headers, payload, rules, timeNanos);
+            return rules == HeaderRules.REPLAY ? outcome : acknowledgement(stream, outcome);
         });
     }
 
@@ -320,6 +321,9 @@ final class CommandApplier {
                                 : new Effect.DeadLettered(stream.partition(), letter));
                 return letter != null;
             });
+            if (stream.partition().hasFinishedResends(progress.consumer())) {
+                effects.emit(new Effect.ResendsFinished(stream.partition(), progress.consumer()));
+            }
             // Whoever waits to hear that an acknowledgement counted must not hear it of a record that nobody took.
             return stream.partition().takesProgressOf(progress.consumer())
                     ? Outcome.Done.EMPTY

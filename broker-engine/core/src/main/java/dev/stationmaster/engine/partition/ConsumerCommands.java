@@ -8,6 +8,7 @@ import dev.stationmaster.engine.consumer.ConsumerState;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.message.DeliveryPolicy;
+import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.partition.Partition.ExhaustedMessage;
 import dev.stationmaster.engine.replication.Outcome;
@@ -31,8 +32,10 @@ final class ConsumerCommands {
     private final StreamLedgers ledgers;
     private final StreamReads reads;
     private final Backlogs backlogs;
+    private final ResendCommands resends;
 
-    ConsumerCommands(Partition partition, StreamReads reads, Backlogs backlogs) {
+    ConsumerCommands(Partition partition, StreamReads reads, Backlogs backlogs, ResendCommands resends) {
+        this.resends = resends;
         this.view = partition;
         this.stream = partition.state();
         this.files = partition.files();
@@ -82,10 +85,12 @@ final class ConsumerCommands {
     }
 
     Outcome delete(String name, long groupTimeNanos) {
-        if (consumers.find(name) == null) {
+        ConsumerEntry entry = consumers.find(name);
+        if (entry == null) {
             return new Outcome.Refused(JetStreamErrors.CONSUMER_NOT_FOUND);
         }
         consumers.remove(name);
+        resends.removeCopies(entry);
         if (consumers.hasConsumers()) {
             dropUnneeded();
         } else if (stream.config().retention() == Retention.INTEREST) {
@@ -107,6 +112,7 @@ final class ConsumerCommands {
         ConsumerEntry unmoved = ledgers.beforeReset(entry);
         ConsumerPosition before = entry.state().moveTo(within, candidates(entry));
         ledgers.afterReset(unmoved, entry, candidates(entry));
+        resends.removeSkippedCopies(entry);
         dropUnneeded();
         return new Outcome.Done(before.toBytes());
     }
@@ -123,7 +129,9 @@ final class ConsumerCommands {
         }
         ConsumerState restarted =
                 ConsumerState.create(entry.config(), entry.createdNanos(), view.restart(entry.config(), sequence));
-        ledgers.afterReset(entry, consumers.add(restarted), candidates(entry));
+        ConsumerEntry after = consumers.add(restarted);
+        ledgers.afterReset(entry, after, candidates(entry));
+        resends.removeSkippedCopies(after);
         dropUnneeded();
         return Outcome.Done.EMPTY;
     }
@@ -148,6 +156,7 @@ final class ConsumerCommands {
         if (backlogs.contains(entry, sequence)) {
             ledgers.beforeSkip(entry, sequence, cause);
             entry.state().skip(sequence);
+            resends.removeIfCopy(entry, sequence);
             if (stream.config().retention() != Retention.LIMITS) {
                 removeUnlessNeeded(sequence);
             }
@@ -157,14 +166,20 @@ final class ConsumerCommands {
     Outcome resolveDeadLetters(PartitionCommand.ResolveDeadLetters command) {
         ConsumerEntry entry = consumers.find(command.consumer());
         ConsumerLedger ledger = entry == null ? null : entry.ledger();
-        if (ledger != null) {
-            command.ranges().forEach(range -> ledger.resolveDeadLetters(range.first(), range.last(), command.end()));
+        if (entry != null && ledger != null) {
+            for (ConsumerProgress.Range range : command.ranges()) {
+                ledger.resolveDeadLetters(range.first(), range.last(), command.end());
+                if (command.end() == Disposition.RESENT) {
+                    resends.forgetFinished(entry, range.first(), range.last());
+                }
+            }
         }
         return Outcome.Done.EMPTY;
     }
 
     void applyProgress(ConsumerEntry entry, ConsumerProgress progress, Predicate<ExhaustedMessage> letters) {
         boolean removes = stream.config().retention() != Retention.LIMITS;
+        boolean hasCopies = resends.hasCopies(entry);
         SequenceSet settled = new SequenceSet();
         entry.state()
                 .apply(
@@ -172,10 +187,22 @@ final class ConsumerCommands {
                         candidates(entry),
                         stream.lastSequence(),
                         gone -> tryDeadLetter(entry, gone, letters),
-                        removes ? settled::add : _ -> {},
+                        removes || hasCopies ? settled::add : _ -> {},
                         stream.config().exhaustedCountsAsAcked(),
                         ledgers.timeNanos());
-        settled.forEach(this::removeUnlessNeeded);
+        if (hasCopies) {
+            settled.forEach(sequence -> {
+                resends.onFinished(entry, sequence);
+                resends.removeIfCopy(entry, sequence);
+            });
+            progress.exhausted().stream()
+                    .map(ConsumerProgress.Exhausted::sequence)
+                    .filter(sequence -> !entry.needs(sequence))
+                    .forEach(sequence -> resends.removeIfCopy(entry, sequence));
+        }
+        if (removes) {
+            settled.forEach(this::removeUnlessNeeded);
+        }
     }
 
     private boolean tryDeadLetter(
@@ -183,11 +210,14 @@ final class ConsumerCommands {
         StoredMessage message = view.loadUnlessLost(gone.sequence());
         if (message == null) {
             ledgers.beforeSkip(entry, gone.sequence(), RemovalCause.LOST);
+
             return true;
         }
         boolean accepted = letters.test(new ExhaustedMessage(entry.name(), gone.deliveries(), gone.reason(), message));
         if (accepted) {
             ledgers.onDeadLettered(entry, gone.sequence());
+            resends.forgetFinished(entry, gone.sequence(), gone.sequence());
+            resends.onFinished(entry, gone.sequence());
             DeliveryPolicy policy = entry.config().deliveryPolicy();
             if (policy.holdsKeys()) {
                 String key = policy.orderBy().orElseThrow().of(message.subject(), message.headers(), message.payload());
@@ -201,11 +231,18 @@ final class ConsumerCommands {
         if (!stream.has(sequence) || stream.timers().isRetained(sequence)) {
             return;
         }
-        boolean needed = stream.config().retention() == Retention.INTEREST
-                && consumers.isNeeded(sequence, () -> files.subject(sequence));
-        if (!needed) {
+        if (stream.config().retention() != Retention.INTEREST || !isNeeded(sequence)) {
             stream.remove(sequence, RemovalCause.CONSUMED);
         }
+    }
+
+    private boolean isNeeded(long sequence) {
+        String recipient = view.recipientOf(sequence);
+        if (recipient == null) {
+            return consumers.isNeeded(sequence, () -> files.subject(sequence));
+        }
+        ConsumerEntry entry = consumers.find(recipient);
+        return entry != null && entry.needs(sequence);
     }
 
     /// With interest retention, removes the messages that every consumer has acknowledged.

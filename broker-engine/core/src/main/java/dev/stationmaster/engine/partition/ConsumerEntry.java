@@ -3,7 +3,9 @@ package dev.stationmaster.engine.partition;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerState;
+import dev.stationmaster.engine.consumer.Resends;
 import dev.stationmaster.engine.message.Disposition;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.partition.PartitionView.Pending;
 import dev.stationmaster.engine.sequence.SequenceSet;
@@ -17,15 +19,17 @@ import org.jspecify.annotations.Nullable;
 /// One consumer of a partition with its filter ready to match. Confined to the group loop.
 final class ConsumerEntry implements ConsumerView {
     private final ConsumerState state;
+    private final String copySubject;
     private SubjectFilter filter;
-    private SubjectFilter selection;
+    private SubjectFilter subjects;
     private boolean isLiteral;
 
     ConsumerEntry(ConsumerState state) {
         this.state = state;
         this.filter = SubjectFilter.of(state.config().filters());
-        this.selection = SubjectFilter.of(state.config().selection());
-        this.isLiteral = !selection.isAll() && selection.isLiteral();
+        this.subjects = SubjectFilter.of(state.config().subjects());
+        this.isLiteral = !subjects.isAll() && subjects.isLiteral();
+        this.copySubject = ResentCopies.subjectFor(state.name());
     }
 
     ConsumerState state() {
@@ -39,17 +43,30 @@ final class ConsumerEntry implements ConsumerView {
     void update(ConsumerConfig next) {
         state.update(next);
         filter = SubjectFilter.of(next.filters());
-        selection = SubjectFilter.of(next.selection());
-        isLiteral = !selection.isAll() && selection.isLiteral();
+        subjects = SubjectFilter.of(next.subjects());
+        isLiteral = !subjects.isAll() && subjects.isLiteral();
     }
 
-    /// See [ConsumerConfig#selection].
-    SubjectFilter selection() {
-        return selection;
+    /// See [ConsumerConfig#subjects].
+    SubjectFilter subjects() {
+        return subjects;
+    }
+
+    /// The stored subject of its [ResentCopies].
+    String copySubject() {
+        return copySubject;
     }
 
     boolean selects(String subject) {
-        return isLiteral ? selection.patterns().contains(subject) : selection.test(subject);
+        if (ResentCopies.isCopy(subject)) {
+            return subject.equals(copySubject);
+        }
+        return isLiteral ? subjects.patterns().contains(subject) : subjects.test(subject);
+    }
+
+    @Override
+    public @Nullable Resends resends() {
+        return state.resends();
     }
 
     @Override

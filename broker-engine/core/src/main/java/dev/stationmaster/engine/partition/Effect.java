@@ -56,6 +56,9 @@ public sealed interface Effect {
         }
     }
 
+    /// A consumer has finished resent copies, so the dead letters that they repeat are to be deleted.
+    record ResendsFinished(PartitionView partition, String consumer) implements Effect {}
+
     /// A dead letter was put into the group's outbox, or was found there when this node became leader.
     record DeadLettered(PartitionView partition, LeaderSide.DeadLetter letter) implements Effect {}
 

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.partition;
 
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.subject.SubjectTree;
 import java.util.HashSet;
 import java.util.Set;
@@ -16,7 +17,7 @@ final class FilterIndex {
     private int patterns;
 
     void add(ConsumerEntry consumer) {
-        for (String pattern : consumer.selection().patterns()) {
+        for (String pattern : consumer.subjects().patterns()) {
             Set<ConsumerEntry> selecting = byPattern.get(pattern);
             if (selecting == null) {
                 selecting = new HashSet<>();
@@ -28,7 +29,7 @@ final class FilterIndex {
     }
 
     void remove(ConsumerEntry consumer) {
-        for (String pattern : consumer.selection().patterns()) {
+        for (String pattern : consumer.subjects().patterns()) {
             Set<ConsumerEntry> selecting = byPattern.get(pattern);
             if (selecting != null && selecting.remove(consumer) && selecting.isEmpty()) {
                 byPattern.remove(pattern);
@@ -39,11 +40,11 @@ final class FilterIndex {
 
     /// Tests whether a consumer selects the subject. Valid until the next change.
     Predicate<ConsumerEntry> selecting(String subject) {
-        if (patterns <= FEW_PATTERNS) {
+        if (patterns <= FEW_PATTERNS || ResentCopies.isCopy(subject)) {
             return consumer -> consumer.selects(subject);
         }
         Set<ConsumerEntry> selecting = new HashSet<>();
         byPattern.match(subject).forEach(selecting::addAll);
-        return consumer -> consumer.selection().isAll() || selecting.contains(consumer);
+        return consumer -> consumer.subjects().isAll() || selecting.contains(consumer);
     }
 }

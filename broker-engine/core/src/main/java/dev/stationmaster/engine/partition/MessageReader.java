@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.partition;
 
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.partition.PartitionView.ReadRange;
 import dev.stationmaster.engine.storage.RecordHead;
 import dev.stationmaster.engine.storage.SegmentRecord;
@@ -127,7 +128,7 @@ public final class MessageReader {
         return new StoredMessage(
                 record.sequence(),
                 stream.correctedTime(record.sequence(), record.timeNanos()),
-                record.subject(),
+                ResentCopies.deliveredSubject(record.subject(), record.headers()),
                 record.headers(),
                 payload.length == payloadBytes ? payload : Arrays.copyOf(payload, payloadBytes));
     }

@@ -8,6 +8,8 @@ import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.image.Fields;
 import dev.stationmaster.engine.message.RemovalCause;
+import dev.stationmaster.engine.message.ReplayTicket;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.sequence.SequenceSet;
@@ -67,6 +69,7 @@ public final class Partition implements PartitionView {
     private final Backlogs backlogs;
     private final StreamLedgers ledgers;
     private final ConsumerCommands consumerCommands;
+    private final ResendCommands resends;
     private final StreamPurges purges;
     private String halted = "";
 
@@ -85,7 +88,8 @@ public final class Partition implements PartitionView {
         this.reads = new StreamReads(stream, files);
         this.backlogs = new Backlogs(stream, reads, files);
         this.ledgers = new StreamLedgers(stream, consumers, backlogs);
-        this.consumerCommands = new ConsumerCommands(this, reads, backlogs);
+        this.resends = new ResendCommands(stream, files, consumers, backlogs);
+        this.consumerCommands = new ConsumerCommands(this, reads, backlogs, resends);
         this.purges = new StreamPurges(stream, reads, consumers);
         stream.observeRemovals(ledgers);
         files.limitTo(stream.config().maxBytes());
@@ -230,6 +234,11 @@ public final class Partition implements PartitionView {
         } catch (RuntimeException e) {
             return halt(e);
         }
+    }
+
+    /// Appends a message by [HeaderRules#REPLAY].
+    Outcome appendReplayed(ReplayTicket ticket, String subject, byte[] headers, byte[] payload, long groupTimeNanos) {
+        return change(() -> outcome(resends.append(ticket, subject, headers, payload, groupTimeNanos)));
     }
 
     /// Appends a message copied from another stream.
@@ -635,15 +644,24 @@ public final class Partition implements PartitionView {
             case BY_START_SEQUENCE -> ConsumerStart.at(Math.clamp(config.startSequence(), first, next));
             case BY_START_TIME -> ConsumerStart.at(reads.sequenceAt(config.startTimeNanos()));
             case LAST_PER_SUBJECT -> {
-                SequenceSet chosen = reads.lastPerSubject(config.filters());
+                SequenceSet chosen = reads.lastPerSubject(withoutCopies(config));
                 yield new ConsumerStart(chosen.isEmpty() ? next : chosen.first(), chosen, next - 1);
             }
         };
     }
 
     private long startAtLast(ConsumerConfig config, long next) {
-        long last = stream.lastMatching(SubjectFilter.of(config.filters()));
+        long last = stream.lastMatching(SubjectFilter.of(withoutCopies(config)));
         return last == 0 ? next : last;
+    }
+
+    private List<String> withoutCopies(ConsumerConfig config) {
+        return reads.simplified(ResentCopies.selection(config.filters(), ""));
+    }
+
+    @Override
+    public boolean hasCopies() {
+        return stream.hasCopies();
     }
 
     @Override

@@ -3,9 +3,11 @@ package dev.stationmaster.engine.partition;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerStart;
+import dev.stationmaster.engine.consumer.Resends;
 import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.message.Disposition;
 import dev.stationmaster.engine.message.RemovalCause;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.storage.RecordHead;
@@ -83,7 +85,18 @@ public interface PartitionView {
         return storedNanos;
     }
 
-    /// The message's subject, or null as in [#load]; reads only the index.
+    /// Whether it has [dev.stationmaster.engine.message.ResentCopies].
+    default boolean hasCopies() {
+        return false;
+    }
+
+    /// The consumer for which the message is a resent copy; null for any other message.
+    default @Nullable String recipientOf(long sequence) {
+        String subject = hasCopies() ? subjectOf(sequence) : null;
+        return subject != null && ResentCopies.isCopy(subject) ? ResentCopies.consumerOf(subject) : null;
+    }
+
+    /// The message's subject as it is stored, or null as in [#load]; reads only the index.
     default @Nullable String subjectOf(long sequence) {
         MessageHead head = loadHead(sequence, 0);
         return head == null ? null : head.message().subject();
@@ -183,6 +196,13 @@ public interface PartitionView {
     /// Why a message was removed. Empty if the stream has it, never had it, or no longer knows.
     Optional<RemovalCause> removalCause(long sequence);
 
+    /// See [Resends#finished].
+    default boolean hasFinishedResends(String consumer) {
+        ConsumerView view = consumer(consumer);
+        Resends resends = view == null ? null : view.resends();
+        return resends != null && !resends.finished().isEmpty();
+    }
+
     Collection<? extends ConsumerView> consumers();
 
     @Nullable
@@ -256,6 +276,11 @@ public interface PartitionView {
 
         /// The keys that wait for a dead letter, by the sequence of its message.
         SortedMap<Long, String> heldKeys();
+
+        /// Null if nothing was resent to it. Only for reading.
+        default @Nullable Resends resends() {
+            return null;
+        }
 
         /// Visits [#pending] in order, without a copy.
         default void forEachPending(BiConsumer<Long, Pending> action) {

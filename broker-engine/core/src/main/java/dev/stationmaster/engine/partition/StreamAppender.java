@@ -1,9 +1,12 @@
 package dev.stationmaster.engine.partition;
 
 import dev.stationmaster.engine.error.JetStreamError;
+import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.message.RemovalCause;
+import dev.stationmaster.engine.message.ReplayTicket;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.Firing;
 import dev.stationmaster.engine.schedule.Schedule;
@@ -45,6 +48,9 @@ final class StreamAppender {
 
     Outcome append(String published, byte[] headers, byte[] payload, HeaderRules rules, long timeNanos) {
         maps.follow(partition.config());
+        if (rules == HeaderRules.REPLAY) {
+            return appendReplayed(published, headers, payload, timeNanos);
+        }
         String subject = maps.stored(published);
         if (!partition.config().features().counter()) {
             return store(subject, headers, payload, rules, timeNanos);
@@ -53,6 +59,20 @@ final class StreamAppender {
             Message update = counters.add(new Message(subject, "", headers, payload), false);
             return withTotal(store(subject, update.headers(), update.payload(), rules, timeNanos), counters);
         });
+    }
+
+    private Outcome appendReplayed(String published, byte[] sent, byte[] payload, long timeNanos) {
+        Optional<ReplayTicket> ticket = ReplayTicket.parse(HeaderBlock.value(sent, ReplayTicket.HEADER));
+        boolean isCopy = ResentCopies.isCopy(published);
+        if (ticket.isEmpty() || (!isCopy && partition.config().features().counter())) {
+            return new Outcome.Refused(JetStreamErrors.BAD_REQUEST.about(
+                    ticket.isEmpty() ? ReplayTicket.HEADER + " is malformed" : "a counter stream takes no replays"));
+        }
+        String subject = isCopy ? published : maps.stored(published);
+        byte[] headers = HeaderBlock.without(sent, ReplayTicket.HEADER);
+        long lastOfSubject = lastOfSubject(subject);
+        Outcome outcome = partition.appendReplayed(ticket.get(), subject, headers, payload, timeNanos);
+        return report(outcome, lastOfSubject, subject, headers, payload, timeNanos);
     }
 
     private Outcome store(String subject, byte[] headers, byte[] payload, HeaderRules rules, long timeNanos) {
@@ -225,7 +245,7 @@ final class StreamAppender {
     private void onStored(
             long sequence, long lastOfSubject, String subject, byte[] headers, byte[] payload, long timeNanos) {
         listener.onStored(sequence);
-        String destination = republishes() ? maps.republished(subject) : null;
+        String destination = republishes() && !ResentCopies.isCopy(subject) ? maps.republished(subject) : null;
         if (destination != null && partition.has(sequence)) {
             StoredMessage message = new StoredMessage(sequence, timeNanos, subject, headers, payload);
             listener.onRepublished(new Effect.MessageRepublished(partition, destination, lastOfSubject, message));

@@ -149,7 +149,7 @@ final class StreamLedgers implements RemovalObserver {
 
     void beforeUpdate(ConsumerEntry consumer, ConsumerConfig next) {
         ConsumerLedger ledger = consumer.ledger();
-        if (ledger != null && !consumer.config().selection().equals(next.selection())) {
+        if (ledger != null && !consumer.config().subjects().equals(next.subjects())) {
             DispositionRecord record = ledger.dispositions();
             if (record != null) {
                 record.onFilterChanged(consumer.deliveredStreamSequence());
@@ -157,7 +157,7 @@ final class StreamLedgers implements RemovalObserver {
             addRemoved(
                     consumer,
                     RemovalCause.RESET,
-                    backlogs.skippedByFilter(consumer, SubjectFilter.of(next.selection())));
+                    backlogs.skippedByFilter(consumer, SubjectFilter.of(next.subjects())));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.partition;
 
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.partition.PartitionView.ReadRange;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.RecordHead;
@@ -131,14 +132,14 @@ final class StreamReads {
         return new StoredMessage(
                 record.sequence(),
                 stream.correctedTime(sequence, record.timeNanos()),
-                record.subject(),
+                ResentCopies.deliveredSubject(record.subject(), record.headers()),
                 record.headers(),
                 record.payload());
     }
 
     @Nullable
     StoredMessage loadLast(String pattern) {
-        long last = stream.lastMatching(SubjectFilter.of(List.of(pattern)));
+        long last = stream.lastMatching(SubjectFilter.of(simplified(ResentCopies.selection(List.of(pattern), ""))));
         return last == 0 ? null : load(last);
     }
 
@@ -280,7 +281,7 @@ final class StreamReads {
 
     SequenceSet lastPerSubject(List<String> filters, long throughInclusive, int limit) {
         SequenceSet found = new SequenceSet();
-        stream.forEachSubject(SubjectFilter.of(filters), (subject, _) -> {
+        stream.forEachSubject(SubjectFilter.of(simplified(ResentCopies.selection(filters, ""))), (subject, _) -> {
             long last = found.count() < limit ? lastThrough(subject, throughInclusive) : 0;
             if (last != 0) {
                 found.add(last);
@@ -299,7 +300,19 @@ final class StreamReads {
         return sequence;
     }
 
-    private Selection selection(List<String> filters) {
+    /// The filters without the subject of a consumer's copies, if that changes nothing for the stored messages.
+    List<String> simplified(List<String> filters) {
+        if (!SubjectFilter.namesCopies(filters)) {
+            return filters;
+        }
+        List<String> subjects = filters.subList(0, filters.size() - 1);
+        boolean isNeeded = stream.hasCopies()
+                && (subjects.contains(">") || subjects.contains("*") || stream.countOf(filters.getLast()) > 0);
+        return isNeeded ? filters : subjects;
+    }
+
+    private Selection selection(List<String> requested) {
+        List<String> filters = simplified(requested);
         Selection selection = selections.get(filters);
         if (selection == null) {
             selection = new Selection(SubjectFilter.of(filters));

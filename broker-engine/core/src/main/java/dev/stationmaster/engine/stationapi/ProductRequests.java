@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.stationapi;
 
 import dev.stationmaster.engine.contract.HeaderEdit;
+import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.deadletter.Resend;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.ClientIdentity;
@@ -110,13 +111,23 @@ final class ProductRequests {
                     .map(edit -> new HeaderEdit(
                             edit.string("name"), edit.string("json").isEmpty() ? null : edit.string("json")))
                     .toList();
-            Map<Long, Resend.Outcome> outcomes = resend.resend(body.numbers("ids"), since, edits);
+            Resend.Result result = resend.send(body.numbers("ids"), since, edits);
+            Map<Long, Resend.Outcome> outcomes = result.outcomes();
+            ArrayNode unavailable = ids(outcomes, Resend.Outcome.UNAVAILABLE);
+            if (!unavailable.isEmpty()) {
+                String reason = result.reasons().getOrDefault(unavailable.get(0).asLong(), "no leader responded");
+                return answer("Waiting to store the resent messages: " + reason)
+                        .put("code", StationError.UNAVAILABLE.code());
+            }
             ObjectNode answer = JsonNodeFactory.instance.objectNode();
             answer.put("sent", Collections.frequency(outcomes.values(), Resend.Outcome.SENT));
             answer.set("noMember", ids(outcomes, Resend.Outcome.NO_MEMBER));
             answer.set("gone", ids(outcomes, Resend.Outcome.GONE));
             answer.set("markedBefore", ids(outcomes, Resend.Outcome.MARKED_BEFORE));
             answer.set("failed", ids(outcomes, Resend.Outcome.FAILED));
+            answer.set("waiting", ids(outcomes, Resend.Outcome.WAITING));
+            ObjectNode reasons = answer.putObject("reasons");
+            result.reasons().forEach((id, reason) -> reasons.put(Long.toString(id), reason));
             return answer.put("error", "");
         } catch (MetadataException e) {
             return answer("failed to read dead letters: " + e.getMessage()).put("code", e.code());

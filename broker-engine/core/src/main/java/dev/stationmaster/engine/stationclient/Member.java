@@ -376,6 +376,9 @@ public final class Member {
             credit.add(1, -1);
             delivery.release();
         } else if (current != null) {
+            if (subscription != null) {
+                subscription.onPolled(delivery.sequence());
+            }
             current.isDelivered |= deliver(delivery, message);
         } else {
             backlog.addLast(new Arrival(delivery, message));

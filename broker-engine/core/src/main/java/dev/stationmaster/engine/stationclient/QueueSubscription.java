@@ -93,6 +93,11 @@ final class QueueSubscription {
         inChunks(sequences).forEach(chunk -> send(QueueRequest.of(group, Kind.REQUEUE, chunk)));
     }
 
+    /// Tells the leader who holds a polled message, which it then returns as soon as this node is lost.
+    void onPolled(long sequence) {
+        send(QueueRequest.of(group, Kind.REGISTER, List.of(sequence)));
+    }
+
     /// A delivery has left the member's backlog.
     ///
     /// @param consumerSequence 0 if it has not reached the client

@@ -11,6 +11,7 @@ import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.contract.NodeHealth.Finding;
 import dev.stationmaster.engine.deadletter.DeadLetterEnds;
 import dev.stationmaster.engine.deadletter.Resend;
+import dev.stationmaster.engine.deadletter.ResendCopier;
 import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.NodeGroups;
@@ -25,6 +26,7 @@ import dev.stationmaster.engine.link.Links;
 import dev.stationmaster.engine.link.RouteCluster;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.meta.CopyProblems;
 import dev.stationmaster.engine.meta.LeaderBalancer;
 import dev.stationmaster.engine.meta.MetaDirectory;
@@ -292,7 +294,9 @@ final class StreamPart {
         first.serve(changes);
         parts.board().join(links);
         terms.apart().forEach(prefix -> NoJetStream.serve(parts.board(), prefix));
-        Optional<Resend> resend = stores.map(open -> new Resend(open.deadLetters(), first.router()));
+        ResendCopier copier = new ResendCopier(directory, groups().features(), first.streams()::replay);
+        Optional<Resend> resend = stores.map(open -> new Resend(open.deadLetters(), first.router(), copier));
+        first.router().serve(ResentCopies.SUBJECTS + "*.*", first.streams()::onResendRequest);
         Optional<StationApi.Rooms> stations = stores.map(open -> new StationApi.Rooms(
                 directory,
                 first.names(),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.boot.ProtocolCluster;
+import dev.stationmaster.engine.contract.KeyOrderStatus;
 import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.stationclient.BlockingClient.Received;
 import dev.stationmaster.metadata.DeadLetter;
@@ -13,6 +14,7 @@ import dev.stationmaster.metadata.DeadLetterChoice;
 import dev.stationmaster.testing.IntegrationTest;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.api.ConsumerConfiguration;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,29 @@ class DeadLetterHoldTest {
                         .deadLetters()
                         .drop(DeadLetterChoice.ofIds(List.of(deadLetter(cluster).id())), 1);
                 settle(client, "ann-3", Settlement.ACK);
+            }
+        }
+    }
+
+    @Test
+    void aResendReachesAHeldKeyBeyondTheFullLookAhead(@TempDir Path folder) throws Exception {
+        try (ProtocolCluster cluster = ProtocolCluster.start(folder, 1)) {
+            cluster.createStation("orders", 1, "message_age_sec", "");
+            try (BlockingClient client = join(cluster)) {
+                orderByKey(cluster);
+                client.publish("orders/ann", "first");
+                settle(client, "first", Settlement.GIVE_UP);
+                for (int n = 0; n < KeyOrderStatus.LOOK_AHEAD_MAX + 1_000; n++) {
+                    cluster.nats().publish("orders$1.final.ann", ("later-" + n).getBytes(StandardCharsets.UTF_8));
+                }
+                cluster.nats().flush(TIMEOUT);
+                cluster.nats().jetStream().publish("orders$1.final.ann", new byte[1]);
+
+                cluster.resend(deadLetter(cluster));
+
+                settle(client, "first", Settlement.ACK);
+                settle(client, "later-0", Settlement.ACK);
+                settle(client, "later-1", Settlement.ACK);
             }
         }
     }

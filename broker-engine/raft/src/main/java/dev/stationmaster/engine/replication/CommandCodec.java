@@ -76,6 +76,9 @@ public final class CommandCodec {
     /// For `FireSchedules` with a held schedule.
     private static final int HELD_VERSION = 6;
 
+    /// For [HeaderRules#REPLAY].
+    private static final int REPLAY_VERSION = 7;
+
     private static final int APPEND_FIXED = 2 + 8 + 2 + 4;
 
     private static final int APPEND = 1;
@@ -120,6 +123,7 @@ public final class CommandCodec {
             case PLAIN_VERSION, TIMED_VERSION ->
                 kind == APPEND || kind == APPEND_COPY || kind == UPLOAD_COMMIT || kind == UPLOAD_COMMIT_COPY;
             case HELD_VERSION -> kind == FIRE_SCHEDULES;
+            case REPLAY_VERSION -> kind == APPEND || kind == UPLOAD_COMMIT;
             case VERSION + LATER, PLAIN_VERSION + LATER -> kind == APPEND_COPY || kind == UPLOAD_COMMIT_COPY;
             default -> false;
         };
@@ -448,6 +452,9 @@ public final class CommandCodec {
             case UploadCommitCopy commit -> commit.rules();
             default -> HeaderRules.STATION;
         };
+        if (rules == HeaderRules.REPLAY) {
+            return REPLAY_VERSION;
+        }
         if (rules == HeaderRules.TIMED_STATION) {
             return TIMED_VERSION;
         }
@@ -464,6 +471,9 @@ public final class CommandCodec {
     }
 
     private static HeaderRules rules(int version) {
+        if (version == REPLAY_VERSION) {
+            return HeaderRules.REPLAY;
+        }
         if (version == TIMED_VERSION) {
             return HeaderRules.TIMED_STATION;
         }

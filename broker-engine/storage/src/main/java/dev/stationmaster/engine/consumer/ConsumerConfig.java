@@ -2,6 +2,7 @@ package dev.stationmaster.engine.consumer;
 
 import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.message.QueuePolicy;
+import dev.stationmaster.engine.message.ResentCopies;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -105,9 +106,14 @@ public record ConsumerConfig(
         return until.matches("[0-8]?\\d{1,18}") ? Long.parseLong(until) : 0;
     }
 
-    /// The patterns that the consumer's messages match. A group's `filter_subject`, `<partition>.final`, includes the
-    /// subjects that a topic key extends.
+    /// The patterns that the consumer's messages match, with its [ResentCopies].
     public List<String> selection() {
+        return ResentCopies.selection(subjects(), name);
+    }
+
+    /// The patterns of the published messages that it receives; empty for all. A group's `filter_subject`,
+    /// `<partition>.final`, includes the subjects that a topic key extends.
+    public List<String> subjects() {
         return singleFilter && filters.size() == 1 && isPartitionSubject(filters.getFirst())
                 ? List.of(filters.getFirst(), filters.getFirst() + ".>")
                 : filters;

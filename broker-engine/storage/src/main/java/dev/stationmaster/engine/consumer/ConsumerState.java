@@ -38,9 +38,11 @@ import org.jspecify.annotations.Nullable;
 /// It follows its leader by [ConsumerProgress] records. A record may come twice, or after a later one: marks only rise,
 /// and nothing settled becomes pending again. Confined to the group loop.
 public final class ConsumerState {
-    /// Version 2 adds the ledger, version 3 the held keys, and version 4 the dispositions and suspended holds. Each is
-    /// written only if it is needed.
-    private static final int VERSION = 4;
+    /// Version 2 adds the ledger, version 3 the held keys, version 4 the dispositions and suspended holds, and
+    /// version 5 the resends. Each is written only if it is needed.
+    private static final int VERSION = 5;
+
+    private static final int VERSION_WITHOUT_RESENDS = 4;
 
     private static final int VERSION_WITHOUT_DISPOSITIONS = 3;
     private static final int VERSION_WITHOUT_HELD_KEYS = 2;
@@ -71,6 +73,9 @@ public final class ConsumerState {
     private long floorStream;
     private long floorConsumer;
     private @Nullable ConsumerLedger ledger;
+
+    /// Null until the first resend.
+    private @Nullable Resends resends;
 
     private ConsumerState(
             ConsumerConfig config,
@@ -155,6 +160,22 @@ public final class ConsumerState {
         }
     }
 
+    /// The dead letter of this message is resolved.
+    public void releaseKey(long sequence) {
+        heldKeys.release(sequence, sequence);
+    }
+
+    /// Null if nothing was resent to the consumer.
+    public @Nullable Resends resends() {
+        return resends;
+    }
+
+    /// Needs a ledger with dispositions.
+    public void addResend(long copy, long origin) {
+        resends = resends == null ? new Resends() : resends;
+        resends.add(copy, origin);
+    }
+
     public long createdNanos() {
         return createdNanos;
     }
@@ -216,6 +237,8 @@ public final class ConsumerState {
     /// @param candidates as in [#apply]
     public void continueAfterReset(ConsumerState before, Candidates candidates) {
         ledger = before.ledger;
+        resends = before.resends;
+
         DispositionRecord record = dispositions();
         if (record == null) {
             return;
@@ -261,6 +284,7 @@ public final class ConsumerState {
                 + settled.heapBytes()
                 + (long) MAP_ENTRY_HEAP_BYTES * (counts.size() + due.size())
                 + heldKeys.heapBytes()
+                + (resends == null ? 0 : resends.heapBytes())
                 + (record == null ? 0 : record.heapBytes());
     }
 
@@ -545,6 +569,9 @@ public final class ConsumerState {
 
     /// The stream no longer has this message: it needs no settling.
     public void onRemoved(long sequence) {
+        if (resends != null) {
+            resends.close(sequence);
+        }
         if (sequence > floorStream && sequence <= deliveredStream && pending.contains(sequence)) {
             leave(sequence);
             raiseFloor(0);
@@ -553,6 +580,9 @@ public final class ConsumerState {
 
     /// The stream no longer has any message below this sequence.
     public void onRemovedBelow(long sequence) {
+        if (resends != null) {
+            resends.closeBelow(sequence);
+        }
         long dropped = pending.countRange(0, sequence - 1);
         if (dropped > 0) {
             pending.removeBelow(sequence);
@@ -598,11 +628,14 @@ public final class ConsumerState {
             ledger.write(out);
         }
         if (version >= VERSION_WITHOUT_DISPOSITIONS) {
-            heldKeys.write(out, version == VERSION);
+            heldKeys.write(out, version >= VERSION_WITHOUT_RESENDS);
         }
         DispositionRecord record = dispositions();
         if (record != null) {
             record.write(out);
+        }
+        if (version == VERSION && resends != null) {
+            resends.write(out);
         }
     }
 
@@ -611,7 +644,7 @@ public final class ConsumerState {
             return VERSION_WITHOUT_LEDGER;
         }
         if (ledger.dispositions() != null) {
-            return VERSION;
+            return resends == null || resends.isEmpty() ? VERSION_WITHOUT_RESENDS : VERSION;
         }
         return heldKeys.active().isEmpty() ? VERSION_WITHOUT_HELD_KEYS : VERSION_WITHOUT_DISPOSITIONS;
     }
@@ -677,11 +710,12 @@ public final class ConsumerState {
         state.floorConsumer = Fields.readCount(in);
         state.ledger = version == VERSION_WITHOUT_LEDGER ? null : ConsumerLedger.read(in);
         if (version >= VERSION_WITHOUT_DISPOSITIONS) {
-            state.heldKeys.read(in, version == VERSION);
+            state.heldKeys.read(in, version >= VERSION_WITHOUT_RESENDS);
         }
-        if (state.ledger != null && version == VERSION) {
+        if (state.ledger != null && version >= VERSION_WITHOUT_RESENDS) {
             state.ledger.setDispositions(DispositionRecord.read(in));
         }
+        state.resends = version == VERSION ? Resends.read(in) : null;
         return state;
     }
 }

@@ -72,7 +72,7 @@ final class AgeRetention {
     private void removeNotAfter(long timeNanos) {
         for (long removed = 0; index.messages() > 0 && index.firstTimeNanos() <= timeNanos; removed++) {
             long through = index.firstSequence();
-            if (!marks.isEmpty()) {
+            if (marks.hasOrigins()) {
                 // Copies and restored messages keep the times of another clock, which rules out a binary search.
                 through = store.endOfSegmentNotAfter(index.firstSequence(), timeNanos);
             } else if (removed >= MessageIndex.SINGLE_REMOVALS_MAX) {

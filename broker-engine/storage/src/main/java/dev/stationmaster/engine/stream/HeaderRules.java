@@ -13,7 +13,10 @@ public enum HeaderRules {
     PLAIN,
 
     /// As [#STATION], and the station honors TTLs and schedules from this message on. From feature level 4.
-    TIMED_STATION;
+    TIMED_STATION,
+    /// For a message with a [dev.stationmaster.engine.message.ReplayTicket]: no other header applies. From feature
+    /// level 7.
+    REPLAY;
 
     private static final String OWN_ID = "msg-id";
 

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.stream;
 
 import dev.stationmaster.engine.image.Fields;
 import dev.stationmaster.engine.message.RemovalCause;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.OldestMessages;
@@ -110,6 +111,10 @@ final class MessageIndex {
 
     List<Long> deleted() {
         return messages == 0 ? List.of() : deleted.toList();
+    }
+
+    boolean hasCopies() {
+        return subjects.hasCopies();
     }
 
     int subjectCount() {
@@ -449,8 +454,11 @@ final class MessageIndex {
         return low;
     }
 
-    /// Removes all but the subject's newest `keep` messages, at least one.
+    /// Removes all but the subject's newest `keep` messages, at least one. Resent copies are exempt.
     void trimSubject(@Nullable Entry entry, long keep, RemovalCause cause) {
+        if (entry != null && ResentCopies.isCopy(entry.subject)) {
+            return;
+        }
         if (subjects.size() == 1) {
             trimTo(keep, cause);
         }

@@ -3,10 +3,12 @@ package dev.stationmaster.engine.stream;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.image.Fields;
+import dev.stationmaster.engine.message.ReplayTicket;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -15,6 +17,12 @@ import java.util.function.Supplier;
 /// what an earlier leader sent late is neither doubled nor makes a gap. Confined to the group loop.
 final class OriginMarks {
     private static final int SOURCES_MAX = 1 << 20;
+
+    /// No stream name contains a dot, so no source has such a key.
+    private static final String REPLAY = "$replay.";
+
+    /// A job that is paused while so many newer ones run may repeat its last step.
+    private static final int REPLAYS_MAX = 256;
 
     private final TreeMap<String, Long> marks = new TreeMap<>();
 
@@ -76,8 +84,34 @@ final class OriginMarks {
                 || error.equals(JetStreamErrors.INSUFFICIENT_RESOURCES);
     }
 
-    boolean isEmpty() {
-        return marks.isEmpty();
+    /// Appends a replayed message and moves its job's mark.
+    AppendResult take(ReplayTicket ticket, Supplier<AppendResult> append) {
+        if (!ticket.hasJob()) {
+            return append.get();
+        }
+        String key = REPLAY + ticket.job();
+        long mark = of(key);
+        if (ticket.item() <= mark) {
+            return new AppendResult.Duplicate(ReplayTicket.TAKEN_BEFORE);
+        }
+        if (ticket.previous() > mark) {
+            return new AppendResult.Refused(JetStreamErrors.JETSTREAM_SYSTEM_TEMPORARILY_UNAVAILABLE);
+        }
+        AppendResult result = append.get();
+        if (!(result instanceof AppendResult.Refused)) {
+            NavigableMap<String, Long> replays = marks.subMap(REPLAY, true, REPLAY + Character.MAX_VALUE, false);
+            if (mark == 0 && replays.size() >= REPLAYS_MAX) {
+                replays.pollFirstEntry();
+            }
+            marks.put(key, ticket.item());
+        }
+        return result;
+    }
+
+    /// Whether messages were copied or restored into the stream.
+    boolean hasOrigins() {
+        return !marks.isEmpty()
+                && !(marks.firstKey().startsWith(REPLAY) && marks.lastKey().startsWith(REPLAY));
     }
 
     Map<String, Long> toMap() {

@@ -4,6 +4,8 @@ import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.image.Fields;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.message.RemovalCause;
+import dev.stationmaster.engine.message.ReplayTicket;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import dev.stationmaster.engine.stream.StreamConfig.Discard;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -207,7 +210,7 @@ public final class StreamState {
     }
 
     /// Messages with exactly this subject.
-    long countOf(String subject) {
+    public long countOf(String subject) {
         return index.countOf(subject);
     }
 
@@ -276,6 +279,39 @@ public final class StreamState {
             index.timers().enableForStation();
         }
         return commit(subject, headers, payload, asked, timeNanos);
+    }
+
+    /// Appends a message by [HeaderRules#REPLAY].
+    ///
+    /// @param headers without the ticket
+    /// @param duplicateOf tells the sequence of a message that makes this one needless, or 0
+    public AppendResult appendReplayed(
+            ReplayTicket ticket,
+            String subject,
+            byte[] headers,
+            byte[] payload,
+            LongSupplier duplicateOf,
+            long timeNanos) {
+        expire(timeNanos);
+        return marks.take(ticket, () -> {
+            long original = duplicateOf.getAsLong();
+            if (original != 0) {
+                return new AppendResult.Duplicate(original);
+            }
+            AppendResult refusal = validator.refusal(subject, headers, payload, PublishHeaders.NONE, timeNanos, false);
+            if (refusal != null) {
+                return refusal;
+            }
+            JetStreamError full = roomProblem(subject, headers, payload);
+            return full != null
+                    ? new AppendResult.Refused(full)
+                    : commit(subject, headers, payload, PublishHeaders.NONE, timeNanos);
+        });
+    }
+
+    /// Whether it has [ResentCopies].
+    public boolean hasCopies() {
+        return index.hasCopies();
     }
 
     /// Why a stream that discards new messages has no room for this one; null if it has.
@@ -355,6 +391,7 @@ public final class StreamState {
 
     private boolean isKept(String subject, byte[] headers) {
         return config.retention() != Retention.INTEREST
+                || ResentCopies.isCopy(subject)
                 || isWanted(subject)
                 || index.timers().retains(subject, headers);
     }

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.stream;
 
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.stream.StreamConfig.Discard;
 import dev.stationmaster.engine.stream.SubjectTable.Entry;
 import java.util.List;
@@ -144,6 +145,7 @@ final class StreamValidator {
     @Nullable
     JetStreamError checkRoom(@Nullable Entry entry, long size) {
         boolean replaces = entry != null
+                && !ResentCopies.isCopy(entry.subject)
                 && config().maxMessagesPerSubject() > 0
                 && entry.count() >= config().maxMessagesPerSubject();
         if (replaces && config().discardNewPerSubject()) {

@@ -1,7 +1,9 @@
 package dev.stationmaster.engine.stream;
 
+import dev.stationmaster.engine.message.ResentCopies;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Subject patterns of a filter: a subject passes when it matches any; no patterns pass every subject. `*` stands for
 /// one token, `>` at the end for one or more. Immutable.
@@ -10,12 +12,22 @@ public final class SubjectFilter implements Predicate<String> {
 
     private final List<String> patterns;
 
+    /// The last pattern of a [consumer's selection][ResentCopies#selection]; null for other filters.
+    private final @Nullable String copySubject;
+
     private SubjectFilter(List<String> patterns) {
         this.patterns = patterns;
+        this.copySubject = namesCopies(patterns) ? patterns.getLast() : null;
+    }
+
+    /// Whether the patterns are a [consumer's selection][ResentCopies#selection].
+    public static boolean namesCopies(List<String> patterns) {
+        return !patterns.isEmpty() && ResentCopies.isCopy(patterns.getLast());
     }
 
     public static SubjectFilter of(List<String> patterns) {
-        return patterns.isEmpty() || patterns.contains(">") ? ALL : new SubjectFilter(List.copyOf(patterns));
+        boolean isAll = patterns.isEmpty() || (patterns.contains(">") && !namesCopies(patterns));
+        return isAll ? ALL : new SubjectFilter(List.copyOf(patterns));
     }
 
     public boolean isAll() {
@@ -35,6 +47,9 @@ public final class SubjectFilter implements Predicate<String> {
     public boolean test(String subject) {
         if (patterns.isEmpty()) {
             return true;
+        }
+        if (copySubject != null && ResentCopies.isCopy(subject)) {
+            return subject.equals(copySubject);
         }
         for (String pattern : patterns) {
             if (matches(pattern, subject)) {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stream;
 
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.subject.SubjectDictionary;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
@@ -63,6 +64,7 @@ final class SubjectTable {
     private final SubjectDictionary dictionary = new SubjectDictionary(6);
     private @Nullable Entry latest;
     private long version;
+    private int copySubjects;
 
     @Nullable
     Entry find(String subject) {
@@ -142,19 +144,27 @@ final class SubjectTable {
 
     private synchronized Entry add(String subject) {
         version++;
+        copySubjects += ResentCopies.isCopy(subject) ? 1 : 0;
         return select(subject, dictionary.add(subject.getBytes(StandardCharsets.UTF_8)));
     }
 
     private synchronized void remove(Entry entry) {
+        copySubjects -= ResentCopies.isCopy(entry.subject) ? 1 : 0;
         dictionary.remove(entry.number);
         latest = null;
         version++;
     }
 
     synchronized void clear() {
+        copySubjects = 0;
         dictionary.clear();
         latest = null;
         version++;
+    }
+
+    /// Whether some subject is one of [ResentCopies].
+    boolean hasCopies() {
+        return copySubjects > 0;
     }
 
     int size() {

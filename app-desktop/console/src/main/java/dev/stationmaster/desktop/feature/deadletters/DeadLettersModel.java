@@ -289,7 +289,9 @@ public final class DeadLettersModel extends LiveModel<DeadLettersModel.Board> {
     }
 
     /// Counts the dead letters of a request that were already resent and are not acknowledged yet.
-    void countAwaitingAck(JobRequest request, Consumer<Long> counted, Consumer<Throwable> failed) {
+    ///
+    /// @param counted gets nothing if the cluster prevents duplicates
+    void countAwaitingAck(JobRequest request, Consumer<Optional<Long>> counted, Consumer<Throwable> failed) {
         ConsoleLink cluster = link.get();
         long listed = chosenLetters.stream()
                 .filter(letter -> letter.resent() > 0
@@ -299,7 +301,9 @@ public final class DeadLettersModel extends LiveModel<DeadLettersModel.Board> {
         // A gateway of an earlier release does not count them.
         once(
                 "count resent",
-                _ -> Objects.requireNonNullElse(cluster.previewResend(request).awaitingAck(), listed),
+                _ -> Optional.of(cluster.previewResend(request))
+                        .filter(plan -> plan.note().isEmpty())
+                        .map(plan -> Objects.requireNonNullElse(plan.awaitingAck(), listed)),
                 counted,
                 failed);
     }

@@ -20,12 +20,15 @@ import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.replay.ReplayDialog;
+import dev.stationmaster.desktop.replay.ReplayInput;
 import dev.stationmaster.desktop.shell.Actions;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.PayloadEdit;
+import dev.stationmaster.gateway.contract.ReplayRequest;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -54,6 +57,9 @@ import javafx.scene.layout.VBox;
 public final class DeadLettersScreen implements Screen {
     private static final List<Long> KEPT_HOURS = List.of(1L, 6L, 24L, 72L, 168L, 720L);
 
+    /// Counting the messages of dead-letter queues reads them, so it happens at every so many refreshes.
+    private static final int QUEUE_BEATS = 4;
+
     private final Desk desk;
     private final Lifetime life;
     private final DeadLettersModel model;
@@ -68,6 +74,9 @@ public final class DeadLettersScreen implements Screen {
     private final ObjectProperty<Deed> resending = new SimpleObjectProperty<>();
     private final ObjectProperty<Deed> moving = new SimpleObjectProperty<>();
     private final ObjectProperty<Deed> fixing = new SimpleObjectProperty<>();
+    private final ObjectProperty<Deed> replaying = new SimpleObjectProperty<>();
+    private final DeadLetterQueuesCard queues;
+    private int beats;
     private final Button drop;
     private final ComparePane compare;
     private final LetterInspector inspector;
@@ -124,7 +133,16 @@ public final class DeadLettersScreen implements Screen {
         Inspected split = new Inspected(list, inspector.node(), 0.6);
         StatePane<Board> states = new StatePane<>(life, split, model, offers());
         VBox.setVgrow(states, Priority.ALWAYS);
-        root = new VBox(12, head, Labels.row(12, filter), states);
+        queues = new DeadLetterQueuesCard(desk, life, model.station());
+        Runnable hideEmptyState = () -> states.setVisible(!queues.node().isVisible()
+                || model.state()
+                        .best()
+                        .filter(board ->
+                                board.view().total() == 0 && board.text().isEmpty())
+                        .isEmpty());
+        life.onChange(queues.node().visibleProperty(), hideEmptyState);
+        life.onChange(model.stateProperty(), hideEmptyState);
+        root = new VBox(12, head, Labels.row(12, filter), queues.node(), states);
         root.setId("screen-dead-letters");
         ObservableList<Row> selected = table.getSelectionModel().getSelectedItems();
         life.onChange(selected, () -> model.choose(List.copyOf(selected)));
@@ -140,7 +158,7 @@ public final class DeadLettersScreen implements Screen {
 
     @Override
     public List<LiveModel<?>> live() {
-        return List.of(model);
+        return beats++ % QUEUE_BEATS == 0 ? List.of(model, queues.model()) : List.of(model);
     }
 
     @Override
@@ -157,7 +175,7 @@ public final class DeadLettersScreen implements Screen {
 
     @Override
     public List<Deed> deeds() {
-        return Stream.of(resending.get(), fixing.get(), moving.get(), dropping.get())
+        return Stream.of(resending.get(), fixing.get(), moving.get(), replaying.get(), dropping.get())
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -244,6 +262,10 @@ public final class DeadLettersScreen implements Screen {
                         Action.LETTERS_MOVE,
                         home,
                         () -> new MoveLetters(desk, life, model, now, List.of(), this::sentToStation).show())
+                .unless(refusal));
+        ReplayInput input = new ReplayInput(
+                now.station(), ReplayRequest.Source.deadLetters(now.which()), t("replay.what.letters", now.count()));
+        replaying.set(Deed.of(Action.LETTERS_REPLAY, List.of(now.station()), () -> new ReplayDialog(desk, input).show())
                 .unless(refusal));
         fixing.set(Deed.of(Action.LETTERS_FIX, now.words(), () -> mend(now, compare.suggested()))
                 .unless(refusal));

@@ -17,14 +17,17 @@ import javafx.scene.control.Label;
 record ResendConfirmation(Desk desk, DeadLettersModel model, Consumer<DeadLettersView.Resent> onSent) {
     /// @param count how many dead letters the request selects
     void resend(JobRequest request, long count) {
+
         model.countAwaitingAck(
                 request,
                 awaitingAck -> {
-                    if (awaitingAck == 0) {
+                    if (awaitingAck.isEmpty()) {
+                        send(request, count);
+                    } else if (awaitingAck.get() == 0) {
                         // Another user may resend some of them before the job starts.
                         send(request.skippingResent(), count);
                     } else {
-                        ask(request, count, awaitingAck);
+                        ask(request, count, awaitingAck.get());
                     }
                 },
                 desk.notices()::failed);

@@ -60,7 +60,7 @@ final class ExportDialog {
         return Deed.of(Action.MESSAGES_EXPORT, words, this::ask);
     }
 
-    private List<String> chosen() {
+    List<String> chosen() {
         var marked = model.marks().markedProperty().get();
         if (!marked.isEmpty()) {
             return List.of(marked.stream()

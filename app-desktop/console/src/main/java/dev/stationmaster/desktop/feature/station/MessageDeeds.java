@@ -44,6 +44,7 @@ final class MessageDeeds {
     private final MessagesModel model;
     private final TableView<Message> table;
     private final ExportDialog export;
+    private final MessageReplays replays;
     private final ObjectProperty<@Nullable Deed> exporting = new SimpleObjectProperty<>();
     private final ObjectProperty<@Nullable Deed> deleting = new SimpleObjectProperty<>();
     private final Button take;
@@ -54,6 +55,7 @@ final class MessageDeeds {
         this.model = model;
         this.table = table;
         export = new ExportDialog(desk, model);
+        replays = new MessageReplays(desk, life, model);
         take = desk.actions().button(life, Action.MESSAGES_EXPORT, exporting, "link");
         delete = desk.actions().button(life, Action.MESSAGES_DELETE, deleting, "link");
         take.setMinWidth(Region.USE_PREF_SIZE);
@@ -73,12 +75,16 @@ final class MessageDeeds {
         return take;
     }
 
+    Button replay() {
+        return replays.button();
+    }
+
     Button delete() {
         return delete;
     }
 
     List<Deed> all() {
-        return Stream.of(exporting.get(), deleting.get())
+        return Stream.concat(Stream.of(exporting.get(), deleting.get()), replays.deeds())
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -142,6 +148,7 @@ final class MessageDeeds {
         int marked = model.marks().markedProperty().get().size();
         take.setText(marked == 0 ? t("action.messages-export.button") : t("messages.export", Figures.count(marked)));
         exporting.set(export.deed());
+        replays.update(export.chosen());
         Set<MessagesModel.Key> meant = meant();
         delete.setVisible(!meant.isEmpty());
         delete.setText(t("messages.delete", Figures.count(meant.size())));

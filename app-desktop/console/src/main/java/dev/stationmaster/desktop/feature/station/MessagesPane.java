@@ -122,7 +122,15 @@ final class MessagesPane {
         order.setGraphic(new Icon(Glyph.RIGHT, 11, "tone-faint"));
         more.setMinWidth(Region.USE_PREF_SIZE);
         FlowPane foot = new FlowPane(
-                12, 4, follow.node(), chooser.button((DataTable<?>) table), deeds.take(), deeds.delete(), more, order);
+                12,
+                4,
+                follow.node(),
+                chooser.button((DataTable<?>) table),
+                deeds.replay(),
+                deeds.take(),
+                deeds.delete(),
+                more,
+                order);
         foot.getStyleClass().add("flowing-foot");
         VBox.setVgrow(table, Priority.ALWAYS);
         Card rows = new Card(table, foot);

@@ -106,7 +106,14 @@ public final class StationScreen implements Screen {
         if (selected == Tab.MESSAGES) {
             boolean onlyReads = !desk.actions().isOpen(Action.MESSAGE_SEND, model.name());
             MessagesPane browser = new MessagesPane(
-                    desk, life, model, messages, onlyReads ? Optional.empty() : Optional.of(sender::resend));
+                    desk,
+                    life,
+                    model,
+                    messages,
+                    onlyReads
+                            ? Optional.empty()
+                            : Optional.of(message ->
+                                    MessageReplays.moveBackOrElse(desk, messages.station(), message, sender::resend)));
             content = new StatePane<>(
                     life,
                     browser.node(),

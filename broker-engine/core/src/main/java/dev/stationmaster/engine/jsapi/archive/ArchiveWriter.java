@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.jsapi.archive;
 
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.partition.ArchivedSchedules;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.StoredMessage;
@@ -13,6 +14,11 @@ public interface ArchiveWriter {
     byte[] message(StoredMessage message);
 
     byte[] end();
+
+    /// Whether the format can hold [ResentCopies]. Otherwise they are left out.
+    default boolean keepsCopies() {
+        return false;
+    }
 
     /// The format of nats-server 2.15.
     ///
@@ -32,7 +38,21 @@ public interface ArchiveWriter {
 
             @Override
             public byte[] message(StoredMessage message) {
-                return writer.message(ArchivedSchedules.withDueTime(message, stream.timers()));
+                String recipient = stream.recipientOf(message.sequence());
+                return writer.message(
+                        recipient == null
+                                ? ArchivedSchedules.withDueTime(message, stream.timers())
+                                : new StoredMessage(
+                                        message.sequence(),
+                                        message.timeNanos(),
+                                        ResentCopies.subjectFor(recipient),
+                                        message.headers(),
+                                        message.payload()));
+            }
+
+            @Override
+            public boolean keepsCopies() {
+                return true;
             }
 
             @Override

@@ -142,6 +142,19 @@ final class ApiPublisher {
         return route(rights::requireEither, rights::requireRoute, host, envelope, Optional.empty());
     }
 
+    /// As [#route], with the right to publish.
+    Routed routeToReplay(Rights rights, VirtualHost host, Envelope envelope) {
+        Routed routed = route(rights::requireSend, rights::requirePublish, host, envelope, Optional.empty());
+        if (services.topology()
+                .exchange(routed.exchange())
+                .filter(Exchange::isInternal)
+                .isPresent()) {
+            throw new AmqpException(
+                    ReplyCode.ACCESS_REFUSED, "cannot publish to internal exchange '" + routed.exchange() + "'");
+        }
+        return routed;
+    }
+
     /// Counts the message, and must be followed by [#store].
     Routed routeToSend(Rights rights, VirtualHost host, Envelope envelope) {
         Routed routed =

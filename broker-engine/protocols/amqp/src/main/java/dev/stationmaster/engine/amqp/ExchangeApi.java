@@ -2,6 +2,7 @@ package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.amqpcodec.AmqpSyntaxException;
 import dev.stationmaster.engine.amqpcodec.Envelope;
+import dev.stationmaster.engine.contract.AmqpReplay;
 import dev.stationmaster.engine.contract.ExchangeGraph;
 import dev.stationmaster.engine.contract.ExchangeRequests;
 import dev.stationmaster.engine.contract.ExchangeRequests.Drop;
@@ -44,6 +45,19 @@ final class ExchangeApi {
         api.serve(ExchangeRequests.ROUTE, Publish.class, withReplyCode(this::route));
         api.serve(ExchangeRequests.SEND, Publish.class, withReplyCode(this::send));
         api.serve(ExchangeRequests.DROPS, Object.class, _ -> drops());
+        api.serve(
+                AmqpReplay.ROUTE,
+                AmqpReplay.Route.class,
+                withReplyCode(request ->
+                        replayRouter().route(rightsOf(server.get().loadedServices(), request.user()), request)));
+        api.serve(
+                AmqpReplay.QUEUES,
+                Object.class,
+                withReplyCode(_ -> replayRouter().queues()));
+    }
+
+    private ReplayRouter replayRouter() {
+        return new ReplayRouter(server.get().loadedServices(), server.get().publisher());
     }
 
     private static <T> Function<T, Object> withReplyCode(Function<T, Object> handler) {

@@ -74,12 +74,18 @@ final class MessageMapping {
 
     /// What an AMQP publisher sent, or else the closest to what another protocol stored.
     static Envelope envelopeOf(StationMessage message, Queue queue) {
-        return message.properties(AmqpServer.PROTOCOL)
-                .flatMap(Envelope::decode)
-                .orElseGet(() -> convert(message, queue));
+        return envelopeOf(
+                message, queue.address().isGroupOnly() ? message.station() : VirtualHost.localName(queue.name()));
     }
 
-    private static Envelope convert(StationMessage message, Queue queue) {
+    /// @param routingKey for a message that has neither one nor a topic
+    static Envelope envelopeOf(StationMessage message, String routingKey) {
+        return message.properties(AmqpServer.PROTOCOL)
+                .flatMap(Envelope::decode)
+                .orElseGet(() -> convert(message, routingKey));
+    }
+
+    private static Envelope convert(StationMessage message, String routingKey) {
         TopicAddress address = message.address();
         Optional<String> topic = address.key().map(_ -> address.topic());
         MessageProperties properties = MessageProperties.NONE;
@@ -99,10 +105,7 @@ final class MessageMapping {
         }
         return topic.isPresent()
                 ? new Envelope(Exchange.TOPICS, WireFormat.shortened(routingKeyOf(topic.get())), properties)
-                : new Envelope(
-                        "",
-                        queue.address().isGroupOnly() ? message.station() : VirtualHost.localName(queue.name()),
-                        properties);
+                : new Envelope("", routingKey, properties);
     }
 
     private static @Nullable Property propertyOf(Header header) {

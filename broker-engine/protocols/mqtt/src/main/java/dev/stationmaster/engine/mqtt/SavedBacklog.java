@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.mqtt;
 
+import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationMessage;
@@ -64,6 +66,7 @@ final class SavedBacklog {
         Map<Integer, Long> sequences = handedOver.get(stationId);
         return sequences != null
                 && message.partition() > 0
+                && HeaderBlock.value(message.headerBlock(), ResentCopies.ORIGIN_HEADER) == null
                 && message.sequence() <= sequences.getOrDefault(message.partition(), 0L);
     }
 
@@ -102,7 +105,7 @@ final class SavedBacklog {
         return hasMorePages || !page.isEmpty();
     }
 
-    /// Whether the copies replace this message of the session's group.
+    /// Whether the copies replace this message of the session's group. A resent message is never saved.
     boolean includes(long stationId, StationMessage message) {
         return session != null
                 && message.partition() > 0

@@ -1,0 +1,272 @@
+package dev.stationmaster.desktop.replay;
+
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.VisibleText;
+import dev.stationmaster.desktop.export.StationImport;
+import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.link.ConsoleLink;
+import dev.stationmaster.desktop.link.LinkException;
+import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.task.BackgroundTask;
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.gateway.contract.GroupsView;
+import dev.stationmaster.gateway.contract.ReplayRequest;
+import dev.stationmaster.gateway.contract.StationsView;
+import java.io.File;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.animation.PauseTransition;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Control;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import javafx.stage.FileChooser;
+import org.jspecify.annotations.Nullable;
+
+/// Asks where to replay messages, and previews that. Confined to the FX thread.
+public final class ReplayDialog {
+    private static final javafx.util.Duration TYPING_PAUSE = javafx.util.Duration.millis(300);
+    private static final int RATE_MAX = 10_000;
+
+    private final Desk desk;
+    private final ReplayInput input;
+    private final ConsoleLink cluster;
+    private final ComboBox<ReplayChoice> target = new ComboBox<>();
+    private final TextField file = new TextField();
+    private final TextField name = new TextField();
+    private final TextField address = new TextField();
+    private final TextField vhost = new TextField();
+    private final TextField rate = new TextField();
+    private final TextArea edits = new TextArea();
+    private final Label preview = Labels.paragraph("", "muted");
+    private final Label problem = Labels.paragraph("", "tone-text-warn");
+    private final Button act = Labels.button("dialog-act", t("replay.act"), this::start, "main");
+    private final PauseTransition typing = new PauseTransition(TYPING_PAUSE);
+    private @Nullable BackgroundTask<String> previewing;
+
+    /// The file that was last found valid; set by the thread of its preview.
+    private volatile @Nullable Validated validated;
+
+    private record Validated(Path path, long messages) {}
+
+    public ReplayDialog(Desk desk, ReplayInput input) {
+        this.desk = desk;
+        this.input = input;
+        this.cluster = desk.session().link();
+    }
+
+    public void show() {
+        Lifetime life = desk.dialogs().nextLifetime();
+        target.setConverter(Labels.choices(choice -> choice == null ? "" : choice.label()));
+        target.setPromptText(t("replay.to.prompt"));
+        target.setMaxWidth(Double.MAX_VALUE);
+        edits.setPrefRowCount(2);
+        edits.setPromptText(t("replay.edits.prompt"));
+        address.setPromptText(t("replay.address.prompt"));
+        vhost.setPromptText("/");
+        preview.setId("replay-preview");
+        problem.setId("replay-problem");
+        problem.managedProperty().bind(problem.textProperty().isNotEmpty());
+        preview.managedProperty().bind(preview.textProperty().isNotEmpty());
+        act.setDisable(true);
+
+        VBox nameField = field("name", name);
+        VBox addressField = field("address", address);
+        VBox vhostField = field("vhost", vhost);
+        VBox options = new VBox(10, field("edits", edits), field("rate", rate), addressField, vhostField);
+        options.managedProperty().bind(options.visibleProperty());
+        options.setVisible(false);
+        Button more =
+                Labels.button("replay-more", t("replay.more"), () -> options.setVisible(!options.isVisible()), "link");
+        VBox form = new VBox(
+                12, input.source() == null ? fileField() : Labels.paragraph(input.description(), "dialog-text"));
+        form.getChildren().addAll(field("target", target), nameField, more, options, preview, problem);
+        form.setPrefWidth(520);
+
+        life.follow(target.valueProperty(), choice -> {
+            boolean isExchange = choice != null && choice.kind() == ReplayChoice.Kind.EXCHANGE;
+            nameField.setVisible(choice != null && choice.needsName());
+            vhostField.setVisible(isExchange);
+            addressField.setVisible(isExchange
+                    || (choice != null
+                            && (choice.kind() == ReplayChoice.Kind.STATION
+                                    || StationsView.isStream(choice.station()))));
+            act.setText(t(
+                    choice != null && choice.kind() == ReplayChoice.Kind.MOVE_BACK ? "replay.act.back" : "replay.act"));
+            refresh();
+        });
+        typing.setOnFinished(_ -> refresh());
+        Stream.of(file, name, address, vhost, rate, edits)
+                .forEach(text -> life.onChange(text.textProperty(), () -> {
+                    cancelPreview();
+                    typing.playFromStart();
+                }));
+        life.onEnd(() -> {
+            typing.stop();
+            cancelPreview();
+        });
+        loadTargets();
+        Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
+        boolean isImport = input.source() == null;
+        desk.dialogs()
+                .show(t(isImport ? "replay.title.file" : "replay.title"), form, isImport ? file : target, cancel, act);
+    }
+
+    private static VBox field(String key, Control control) {
+        String label = t("replay.field." + key);
+        control.setId("replay-" + key);
+        control.setAccessibleText(label);
+        VBox field = new VBox(6, Labels.text(label, "strong"), control);
+        field.managedProperty().bind(field.visibleProperty());
+        return field;
+    }
+
+    private Node fileField() {
+        VBox field = field("file", file);
+        HBox.setHgrow(file, Priority.ALWAYS);
+        field.getChildren().remove(file);
+        field.getChildren().add(Labels.row(8, file, Labels.button("replay-choose", t("export.choose"), () -> {
+            File chosen = new FileChooser().showOpenDialog(file.getScene().getWindow());
+            if (chosen != null) {
+                file.setText(chosen.getPath());
+            }
+        })));
+        return field;
+    }
+
+    private void loadTargets() {
+        desk.runner()
+                .run(BackgroundTask.quiet("replay-targets", _ -> ReplayChoice.of(input, groups(), mayMoveBack()))
+                        .onSuccess(choices -> {
+                            target.getItems().setAll(choices);
+                            // The user chooses among several groups.
+                            boolean isClear = choices.getFirst().kind() != ReplayChoice.Kind.GROUP
+                                    || choices.get(1).kind() != ReplayChoice.Kind.GROUP;
+                            target.setValue(isClear ? choices.getFirst() : null);
+                        })
+                        .onFailure(this::showProblem));
+    }
+
+    private List<String> groups() {
+        return cluster.groups().groups().stream()
+                .filter(row -> row.station().equals(input.station()))
+                .map(GroupsView.Row::group)
+                .sorted()
+                .toList();
+    }
+
+    private boolean mayMoveBack() {
+        ReplayRequest.Source source = input.source();
+        return source != null
+                && source.station() != null
+                && cluster.replays().deadLetterQueues().includes(input.station());
+    }
+
+    /// Empty while an input is missing.
+    ///
+    /// @throws InvalidInputException if one is invalid
+    private Optional<ReplayRequest> request() {
+        ReplayChoice choice = target.getValue();
+        String limit = rate.getText().strip();
+        if (!limit.isEmpty() && (!limit.matches("[1-9]\\d{0,4}") || Integer.parseInt(limit) > RATE_MAX)) {
+            throw new InvalidInputException(t("replay.rate.invalid", limit, Figures.count(RATE_MAX)));
+        }
+        if (choice == null || (choice.needsName() && name.getText().isBlank())) {
+            return Optional.empty();
+        }
+        return Optional.of(new ReplayRequest(
+                input.source(),
+                choice.target(
+                        name.getText().strip(),
+                        address.getText().strip(),
+                        vhost.getText().strip()),
+                edits.getText().lines().filter(line -> !line.isBlank()).toList(),
+                limit.isEmpty() ? null : Integer.valueOf(limit),
+                null));
+    }
+
+    private void cancelPreview() {
+        Optional.ofNullable(previewing).ifPresent(BackgroundTask::cancel);
+        previewing = null;
+        act.setDisable(true);
+    }
+
+    private void refresh() {
+        cancelPreview();
+        preview.setText("");
+        problem.setText("");
+        try {
+            Optional<ReplayRequest> request = request();
+            if (request.isPresent() && input.source() != null) {
+                runPreview(
+                        _ -> cluster.replays().start(request.get().asDryRun()).note());
+            } else if (request.isPresent() && !file.getText().isBlank()) {
+                previewFile(Path.of(file.getText().strip()), request.get());
+            }
+        } catch (InvalidInputException | InvalidPathException invalid) {
+            showProblem(invalid);
+        }
+    }
+
+    private void previewFile(Path path, ReplayRequest request) {
+        Validated known = validated;
+        runPreview(_ -> {
+            long messages =
+                    known != null && known.path().equals(path) ? known.messages() : StationImport.validate(path);
+            validated = new Validated(path, messages);
+            return new StationImport(cluster.replays()::upload)
+                    .preview(path, messages, request, cluster.replays()::start);
+        });
+    }
+
+    private void runPreview(BackgroundTask.Work<String> work) {
+        BackgroundTask<String> task = BackgroundTask.quiet("replay-preview", work);
+        previewing = task;
+        preview.setText(t("replay.counting"));
+        desk.runner()
+                .run(task.onSuccess(text -> {
+                            if (task.equals(previewing)) {
+
+                                showPreview(text);
+                            }
+                        })
+                        .onFailure(failure -> {
+                            if (task.equals(previewing)) {
+                                showProblem(failure);
+                            }
+                        }));
+    }
+
+    private void showPreview(String text) {
+        preview.setText(VisibleText.line(text));
+        act.setDisable(false);
+    }
+
+    private void showProblem(Exception failure) {
+        preview.setText("");
+        problem.setText(VisibleText.line(
+                failure instanceof LinkException link
+                        ? link.problem().message()
+                        : String.valueOf(failure.getMessage())));
+    }
+
+    private void start() {
+        Path path = input.source() == null ? Path.of(file.getText().strip()) : null;
+        request().ifPresent(request -> {
+            desk.dialogs().close();
+            new ReplayRun(desk, cluster.replays()).start(request, path);
+        });
+    }
+}

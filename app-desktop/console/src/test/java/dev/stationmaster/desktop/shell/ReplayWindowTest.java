@@ -1,0 +1,67 @@
+package dev.stationmaster.desktop.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.gateway.contract.DeadLetterQueuesView;
+import dev.stationmaster.gateway.contract.ReplayRequest;
+import java.time.Duration;
+import java.util.List;
+import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Test;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+class ReplayWindowTest extends WindowTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /// TestFX looks for it in the class itself.
+    @Start
+    void start(Stage stage) {
+        open(stage);
+    }
+
+    private void confirm(FxRobot robot) {
+        seen(robot, "#replay-preview");
+        Button act = robot.lookup("#dialog-act").queryButton();
+        await().atMost(TIMEOUT).until(() -> !act.isDisabled());
+        robot.interact(act::fire);
+        await().atMost(TIMEOUT).until(() -> !link.replays.started.isEmpty());
+    }
+
+    @Test
+    void theFoundMessagesGoToTheChosenGroup(FxRobot robot) {
+        go(robot, new Place.Messages("orders", 0, "newest", "id > 1"));
+        seen(robot, "#act-messages-replay");
+        robot.interact(() -> robot.lookup("#act-messages-replay").queryButton().fire());
+        ComboBox<Object> target = robot.lookup("#replay-target").queryComboBox();
+        await().atMost(TIMEOUT).until(() -> target.getItems().size() > 4);
+        robot.interact(() -> target.getSelectionModel().select(1));
+        String label = target.getConverter().toString(target.getValue());
+
+        confirm(robot);
+
+        ReplayRequest request = link.replays.started.getFirst();
+        assertThat(request.source()).isEqualTo(ReplayRequest.Source.range("orders", 0, "oldest", "newest", "id > 1"));
+        assertThat(label).isEqualTo("Group " + request.target().group() + " only");
+    }
+
+    @Test
+    void aDeadLetterQueueHasAWayBack(FxRobot robot) {
+        var cause = new DeadLetterQueuesView.Cause("/", "jobs-dead", "jobs-dead", "jobs", "rejected", 12, false);
+        link.replays.queues = new DeadLetterQueuesView(List.of(cause), List.of());
+        go(robot, new Place.DeadLetters(""));
+        seen(robot, "#act-letters-move-back");
+        robot.interact(
+                () -> robot.lookup("#act-letters-move-back").queryButton().fire());
+
+        confirm(robot);
+
+        assertThat(link.replays.started.getFirst())
+                .extracting(ReplayRequest::source, ReplayRequest::target)
+                .containsExactly(cause.moveBack().source(), ReplayRequest.Target.MOVE_BACK);
+    }
+}
