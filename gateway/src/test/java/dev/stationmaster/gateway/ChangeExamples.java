@@ -11,6 +11,7 @@ import dev.stationmaster.gateway.api.ExchangeEndpoints;
 import dev.stationmaster.gateway.api.IntegrationEndpoints;
 import dev.stationmaster.gateway.api.MqttPublishEndpoints;
 import dev.stationmaster.gateway.api.MqttSessionEndpoints;
+import dev.stationmaster.gateway.api.ReplayEndpoints;
 import dev.stationmaster.gateway.api.ScaleEndpoints;
 import dev.stationmaster.gateway.api.ScheduleEndpoints;
 import dev.stationmaster.gateway.api.SessionEndpoints;
@@ -408,6 +409,10 @@ final class ChangeExamples implements AutoCloseable {
         }
         // So do these; StreamEditTest and SchedulingTest check their entries.
         if (route.equals(StationEndpoints.UPDATE_LIMITS) || route.equals(ScheduleEndpoints.SEND)) {
+            return false;
+        }
+        // It needs streams; ReplayTest checks its entry.
+        if (route.equals(ReplayEndpoints.START)) {
             return false;
         }
         // The node routes it; ExchangesTest checks its entry.

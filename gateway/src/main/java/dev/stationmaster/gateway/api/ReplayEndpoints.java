@@ -14,6 +14,9 @@ import dev.stationmaster.gateway.endpoint.Parameter;
 public final class ReplayEndpoints {
     public static final Parameter.Text UPLOAD = Parameter.text("id").means("A UUID that the client chooses");
 
+    public static final Parameter.Text STATION =
+            Parameter.text("station").or("").means("Only the queue that this station stores");
+
     public static final ApiEndpoint<ReplayRequest, JobView> START = ApiEndpoint.post(
                     "/api/console/replays",
                     AUTHENTICATED,
@@ -35,6 +38,7 @@ public final class ReplayEndpoints {
     public static final ApiEndpoint<Void, DeadLetterQueuesView> LIST_DEAD_LETTER_QUEUES = ApiEndpoint.get(
                     "/api/console/dead-letter-queues", AUTHENTICATED)
             .summary("Count the messages in AMQP dead-letter queues by cause")
+            .parameters(STATION)
             .returns(DeadLetterQueuesView.class);
 
     private ReplayEndpoints() {}

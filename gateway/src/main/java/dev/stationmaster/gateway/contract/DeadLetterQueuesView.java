@@ -42,9 +42,4 @@ public record DeadLetterQueuesView(List<Cause> causes, List<String> unreadable) 
                         .toList(),
                 unreadable.stream().filter(station::equals).toList());
     }
-
-    /// Whether the station is a dead-letter queue that has dead letters.
-    public boolean includes(String station) {
-        return causes.stream().anyMatch(cause -> cause.station().equals(station));
-    }
 }

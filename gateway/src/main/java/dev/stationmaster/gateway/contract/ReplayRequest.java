@@ -28,6 +28,7 @@ public record ReplayRequest(
     /// @param failedQueue only the messages that this AMQP queue has dead-lettered
     /// @param reason only those with this reason in `x-death`
     /// @param upload the ID of a [ReplayUpload]
+    /// @param uploadCount its messages; the request fails if the gateway has another number
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Source(
             @Nullable String station,
@@ -39,27 +40,38 @@ public record ReplayRequest(
             @Nullable String failedQueue,
             @Nullable String reason,
             @Nullable LetterSelection deadLetters,
-            @Nullable String upload) {
+            @Nullable String upload,
+            @Nullable Long uploadCount) {
         /// @param partition 0 for all
         public static Source range(String station, int partition, String from, String until, String where) {
-            return new Source(station, partition, from, until, where, null, null, null, null, null);
+            return new Source(station, partition, from, until, where, null, null, null, null, null, null);
         }
 
         public static Source messages(String station, List<MessagePlace> messages) {
-            return new Source(station, null, null, null, null, List.copyOf(messages), null, null, null, null);
+            return new Source(station, null, null, null, null, List.copyOf(messages), null, null, null, null, null);
         }
 
         public static Source deadLetters(LetterSelection selection) {
-            return new Source(null, null, null, null, null, null, null, null, selection, null);
+            return new Source(null, null, null, null, null, null, null, null, selection, null, null);
         }
 
-        public static Source upload(String id) {
-            return new Source(null, null, null, null, null, null, null, null, null, id);
+        public static Source upload(String id, long count) {
+            return new Source(null, null, null, null, null, null, null, null, null, id, count);
         }
 
         public Source withCause(@Nullable String queue, @Nullable String deathReason) {
             return new Source(
-                    station, partition, from, until, where, messages, queue, deathReason, deadLetters, upload);
+                    station,
+                    partition,
+                    from,
+                    until,
+                    where,
+                    messages,
+                    queue,
+                    deathReason,
+                    deadLetters,
+                    upload,
+                    uploadCount);
         }
     }
 

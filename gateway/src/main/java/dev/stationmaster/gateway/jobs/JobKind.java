@@ -53,6 +53,15 @@ public interface JobKind {
         }
     }
 
+    /// Thrown by [Work#next] if only another gateway can do the job. The message becomes the job's note.
+    final class OtherGateway extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public OtherGateway(String note) {
+            super(note);
+        }
+    }
+
     /// One job's items, ascending. Confined to the job's thread.
     interface Work {
         /// Does the next items above `position`. A gateway may end before the step is kept; then it is done

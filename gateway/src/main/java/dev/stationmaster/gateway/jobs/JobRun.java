@@ -65,6 +65,11 @@ final class JobRun {
         Optional<Step> step;
         try {
             step = work.next(job.position(), itemsMax(job));
+        } catch (JobKind.OtherGateway elsewhere) {
+            save(job, new Step(job.position(), List.of(), String.valueOf(elsewhere.getMessage())));
+            // The hold runs out meanwhile, and any gateway can take the job.
+            closing.rest(2 * HOLD.toNanos());
+            return Optional.empty();
         } catch (RuntimeException failure) {
             Optional<String> wait = Obstacle.thatPasses(failure);
             if (wait.isEmpty()) {

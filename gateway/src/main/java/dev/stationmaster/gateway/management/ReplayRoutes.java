@@ -22,6 +22,6 @@ public record ReplayRoutes(Jobs jobs, ReplayKind replays) {
                 request -> replays.upload(request.rights(), ReplayEndpoints.UPLOAD.of(request), request.body()));
         router.add(
                 ReplayEndpoints.LIST_DEAD_LETTER_QUEUES,
-                request -> replays.queues().causes(request.rights()));
+                request -> replays.queues().causes(request.rights(), ReplayEndpoints.STATION.of(request)));
     }
 }

@@ -44,12 +44,15 @@ public record DeadLetterQueues(BrokerLink link) {
         return MessageFilter.ofDispositions(queue.group(), List.of(DispositionQuery.WAITING));
     }
 
-    public DeadLetterQueuesView causes(Rights rights) {
+    /// @param station `""` for all
+    public DeadLetterQueuesView causes(Rights rights, String station) {
         List<Cause> causes = new ArrayList<>();
         List<String> unreadable = new ArrayList<>();
         for (AmqpReplay.Queue queue : new Exchanges(link).queues()) {
             try {
-                if (queue.isDeadLetterQueue() && rights.mayRead(queue.station())) {
+                if (queue.isDeadLetterQueue()
+                        && (station.isEmpty() || station.equals(queue.station()))
+                        && rights.mayRead(queue.station())) {
                     new StationAdmin(link)
                             .find(queue.station())
                             .ifPresent(found -> causes.addAll(causesOf(queue, found)));

@@ -1,7 +1,7 @@
 package dev.stationmaster.gateway.replay;
 
-import dev.stationmaster.engine.contract.ResentHeaders;
 import dev.stationmaster.engine.message.HeaderText;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.deadletter.MessageEdits;
 import java.util.Base64;
@@ -55,7 +55,7 @@ record Item(
                 partition,
                 sequence,
                 subject,
-                ResentHeaders.withoutInstructions(MessageEdits.headers(headers, edits)),
+                ResentCopies.withoutInstructions(MessageEdits.headers(headers, edits)),
                 MessageEdits.payload(payload, edits));
     }
 }

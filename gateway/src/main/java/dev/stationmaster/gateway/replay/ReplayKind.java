@@ -135,6 +135,10 @@ public final class ReplayKind implements JobKind {
         ReplayTarget to = target(request, rights);
         ItemSource items = source(request, rights.user());
         ItemSource.Count count = items.count();
+        if (source.uploadCount() != null && source.uploadCount() != count.messages()) {
+            throw Refusal.invalid("This gateway has " + count.messages() + " of the upload's " + source.uploadCount()
+                    + " messages; send all parts and the request to the same gateway");
+        }
         if (source.deadLetters() != null) {
             Choices.requireMaxCount(source.deadLetters(), count.messages());
         }
@@ -283,6 +287,10 @@ public final class ReplayKind implements JobKind {
                     .orElseThrow(() -> Refusal.forbidden("User " + job.user() + ", who started the job, was deleted"));
             boolean movesBack = Boolean.TRUE.equals(request.target().moveBack());
             ReplayPermissions.requireSource(rights, request.source(), movesBack, metadata.deadLetters());
+            String upload = request.source().upload();
+            if (items == null && upload != null && !uploads.has(job.user(), upload)) {
+                throw new OtherGateway("Waiting for the gateway that has the uploaded file");
+            }
             ItemSource source = items instanceof UploadSource ? items : source(request, job.user());
             items = source;
             Optional<ItemSource.Page> page = source.read(position, itemsMax);

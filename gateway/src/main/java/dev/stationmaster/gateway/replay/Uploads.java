@@ -135,6 +135,10 @@ public final class Uploads {
         return lines;
     }
 
+    boolean has(String user, String id) {
+        return Files.isDirectory(directoryOf(user, id));
+    }
+
     /// @throws Refusal `UNKNOWN` if this gateway does not have it
     Upload open(String user, String id) {
         Path directory = directoryOf(user, id);
@@ -152,9 +156,7 @@ public final class Uploads {
         parts.sort(Comparator.comparingLong(Part::first));
         if (parts.isEmpty()) {
             throw new Refusal(
-                    Refusal.Kind.UNKNOWN,
-                    "SM-UPLOAD",
-                    "Upload " + id + " has expired, or is on another gateway, where the job can be resumed");
+                    Refusal.Kind.UNKNOWN, "SM-UPLOAD", "Upload " + id + " has expired, or was sent to another gateway");
         }
         for (int i = 1; i < parts.size(); i++) {
             if (parts.get(i).first() <= parts.get(i - 1).last()) {

@@ -70,7 +70,11 @@ public final class StationImport {
         });
         flush();
         ReplayRequest sample = new ReplayRequest(
-                ReplayRequest.Source.upload(id), request.target(), request.edits(), request.itemsPerSecond(), true);
+                ReplayRequest.Source.upload(id, this.messages),
+                request.target(),
+                request.edits(),
+                request.itemsPerSecond(),
+                true);
         String note = start.apply(sample).note();
         return messages == 1
                 ? note
@@ -87,7 +91,7 @@ public final class StationImport {
             return true;
         });
         flush();
-        return ReplayRequest.Source.upload(id);
+        return ReplayRequest.Source.upload(id, this.messages);
     }
 
     /// @return whether it has sent the previous part

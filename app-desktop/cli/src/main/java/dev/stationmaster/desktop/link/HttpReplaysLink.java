@@ -40,7 +40,7 @@ record HttpReplaysLink(ApiClient api) implements ReplaysLink {
     }
 
     @Override
-    public DeadLetterQueuesView deadLetterQueues() {
-        return api.send(ReplayEndpoints.LIST_DEAD_LETTER_QUEUES.call());
+    public DeadLetterQueuesView deadLetterQueues(String station) {
+        return api.send(ReplayEndpoints.LIST_DEAD_LETTER_QUEUES.call().queryIfSet(ReplayEndpoints.STATION, station));
     }
 }

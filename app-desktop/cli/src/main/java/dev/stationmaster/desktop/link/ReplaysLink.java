@@ -18,5 +18,6 @@ public interface ReplaysLink {
 
     void upload(String id, ReplayUpload part);
 
-    DeadLetterQueuesView deadLetterQueues();
+    /// @param station `""` for all
+    DeadLetterQueuesView deadLetterQueues(String station);
 }

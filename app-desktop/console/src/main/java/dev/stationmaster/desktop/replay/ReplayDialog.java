@@ -171,7 +171,7 @@ public final class ReplayDialog {
         ReplayRequest.Source source = input.source();
         return source != null
                 && source.station() != null
-                && cluster.replays().deadLetterQueues().includes(input.station());
+                && !cluster.replays().deadLetterQueues(input.station()).causes().isEmpty();
     }
 
     /// Empty while an input is missing.

@@ -49,7 +49,7 @@ public final class PreviewReplays implements ReplaysLink {
     public void upload(String id, ReplayUpload part) {}
 
     @Override
-    public DeadLetterQueuesView deadLetterQueues() {
-        return queues;
+    public DeadLetterQueuesView deadLetterQueues(String station) {
+        return station.isEmpty() ? queues : queues.of(station);
     }
 }

@@ -51,8 +51,9 @@ class ReplayWindowTest extends WindowTest {
 
     @Test
     void aDeadLetterQueueHasAWayBack(FxRobot robot) {
-        var cause = new DeadLetterQueuesView.Cause("/", "jobs-dead", "jobs-dead", "jobs", "rejected", 12, false);
+        var cause = new DeadLetterQueuesView.Cause("/", "orders", "orders", "jobs", "rejected", 12, false);
         link.replays.queues = new DeadLetterQueuesView(List.of(cause), List.of());
+
         go(robot, new Place.DeadLetters(""));
         seen(robot, "#act-letters-move-back");
         robot.interact(

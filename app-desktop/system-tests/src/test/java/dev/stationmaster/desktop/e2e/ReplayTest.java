@@ -2,20 +2,28 @@ package dev.stationmaster.desktop.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.GetResponse;
+import dev.stationmaster.desktop.link.Credentials;
+import dev.stationmaster.desktop.link.HttpConsoleLink;
+import dev.stationmaster.gateway.contract.JobView;
+import dev.stationmaster.gateway.contract.ProduceRequest;
+import dev.stationmaster.gateway.contract.ReplayRequest;
 import io.nats.client.Message;
 import io.nats.client.api.StreamConfiguration;
 import io.nats.client.impl.Headers;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +61,8 @@ class ReplayTest {
                 .contains("Sent 1 message, skipped 3.", "Message 1/8 is already waiting");
         assertThat(broker.run("search", "found", "disposition(billing) = waiting", "--json"))
                 .contains("\"sequence\":9");
+
+        assertThat(broker.run("audit")).contains("Replay 3 messages to group billing of station found");
 
         String backup = folder.resolve("found.smbackup").toString();
         broker.run("backup", backup, "--station", "found");
@@ -108,6 +118,41 @@ class ReplayTest {
                 .containsExactly("replayed.a", "replayed.b");
         assertThat(ReplayCluster.texts(broker.take("REPLAYED", "b", 1))).containsExactly("b");
         assertThat(broker.backlog("REPLAYED", "all")).isZero();
+    }
+
+    @Test
+    void aUserReplaysOnlyWhatTheRoleAllowsAndCannotForgeATicket() {
+        broker.run("station", "create", "mine-a");
+        broker.run("station", "create", "secret");
+        broker.run("produce", "mine-a", "order");
+        URI api = URI.create(cluster.ready().get("api").asString());
+        broker.run(
+                "user",
+                "add",
+                "replayer",
+                "--kind",
+                "management",
+                "--new-password",
+                "long-enough",
+                "--read",
+                "mine-*",
+                "--write",
+                "mine-*");
+        try (HttpConsoleLink link = new HttpConsoleLink(new Credentials(api, "replayer", "long-enough"))) {
+            BiFunction<String, String, JobView> replay = (from, to) -> link.replays()
+                    .start(ReplayRequest.of(
+                            ReplayRequest.Source.range(from, 0, "oldest", "newest", ""),
+                            ReplayRequest.Target.station(to, null, null)));
+
+            assertThatThrownBy(() -> replay.apply("SECRET", "mine-a")).hasMessageContaining("not allowed to read");
+            assertThatThrownBy(() -> replay.apply("mine-a", "secret")).hasMessageContaining("not allowed to write");
+            long job = replay.apply("mine-a", "mine-a").id();
+            await().atMost(ReplayCluster.TIMEOUT)
+                    .until(() -> link.replays().job(job).done() == 1);
+            assertThatThrownBy(() -> link.produce(
+                            "mine-a", new ProduceRequest(null, "a", Map.of("Nats-Sm-Replay", "j 9 0 0"), 1)))
+                    .hasMessageContaining("reserved for replays");
+        }
     }
 
     @Test

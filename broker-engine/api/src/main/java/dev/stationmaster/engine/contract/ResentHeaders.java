@@ -1,8 +1,6 @@
 package dev.stationmaster.engine.contract;
 
 import dev.stationmaster.engine.amqpcodec.FieldValue;
-import dev.stationmaster.engine.message.QueuePolicy;
-import dev.stationmaster.engine.message.ResentCopies;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -93,19 +91,6 @@ public final class ResentHeaders {
             }
         }
         return envelope == null ? result : withEnvelope(result, envelope);
-    }
-
-    /// Without the headers that told a stream or queue what to do with the original, and those of an earlier
-    /// resend. Message IDs stay, because a replay is not deduplicated by them.
-    public static List<Map.Entry<String, String>> withoutInstructions(List<Map.Entry<String, String>> headers) {
-        List<Map.Entry<String, String>> kept = withoutExpiry(headers);
-        kept.removeIf(header -> {
-            String lower = header.getKey().toLowerCase(Locale.ROOT);
-            return (lower.startsWith("nats-") && !lower.equals("nats-msg-id"))
-                    || lower.equals(QueuePolicy.REJECTABLE_HEADER)
-                    || ResentCopies.isOwnHeader(lower);
-        });
-        return kept;
     }
 
     /// The AMQP headers that may have no plain copy, such as numbers and tables, each as one line that a user can edit.

@@ -3,6 +3,8 @@ package dev.stationmaster.engine.message;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 
 /// The stored form of a message that is sent again to one consumer (architecture.md#resends). The copy is appended
@@ -57,6 +59,20 @@ public final class ResentCopies {
     /// Whether the header belongs to a copy rather than to the message that it repeats.
     public static boolean isOwnHeader(String name) {
         return name.equals(SUBJECT_HEADER) || name.equals(ORIGIN_HEADER);
+    }
+
+    /// Without the headers that told a stream or queue what to do with the original, and those of an earlier
+    /// resend. Message IDs stay, because a replay is not deduplicated by them.
+    public static List<Map.Entry<String, String>> withoutInstructions(List<Map.Entry<String, String>> headers) {
+        return headers.stream()
+                .filter(header -> !isInstruction(header.getKey().toLowerCase(Locale.ROOT)))
+                .toList();
+    }
+
+    private static boolean isInstruction(String name) {
+        return (name.startsWith("nats-") && !name.equals("nats-msg-id"))
+                || name.equals(QueuePolicy.REJECTABLE_HEADER)
+                || isOwnHeader(name);
     }
 
     /// The headers of a copy, without those of an earlier one.

@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.deadletter;
 
-import dev.stationmaster.engine.contract.ResentHeaders;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.message.HeaderBlock;
@@ -45,7 +44,7 @@ public record ResendCopier(Directory directory, FeatureLevel features, Appender 
                     "an earlier release recorded this dead letter without its subject; replay the stored message")));
         }
         List<Header> headers = new ArrayList<>();
-        ResentHeaders.withoutInstructions(edited)
+        ResentCopies.withoutInstructions(edited)
                 .forEach(header -> headers.add(new Header(header.getKey(), header.getValue())));
         if (recorded.isEmpty() && letter.headers().containsKey(KEY_HEADER)) {
             // An earlier release recorded the topic only in that header.

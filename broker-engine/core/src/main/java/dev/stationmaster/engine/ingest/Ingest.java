@@ -187,12 +187,19 @@ public final class Ingest implements StreamSink {
                 request.subject().substring(ResentCopies.SUBJECTS.length()).split("\\.", 2);
         StreamRef stream = directory.stream(names[0]);
         if (!from.internal() && !from.user().equals("root")) {
-            replyWithError(names[0], request, JetStreamErrors.BAD_REQUEST.about("only root may resend a message"));
+            replyWithError(
+                    names[0],
+                    request,
+                    JetStreamErrors.BAD_REQUEST.about("not allowed; only root may resend a message"));
         } else if (stream == null) {
             replyWithError(names[0], request, JetStreamErrors.STREAM_NOT_FOUND);
-        } else if (!SubjectPattern.isValidSubject(
-                ResentCopies.deliveredSubject(ResentCopies.subjectFor(names[1]), request.headers()))) {
-            replyWithError(names[0], request, JetStreamErrors.BAD_REQUEST.about("the copy has no valid subject"));
+        } else if (names.length < 2
+                || !SubjectPattern.isValidSubject(
+                        ResentCopies.deliveredSubject(ResentCopies.subjectFor(names[1]), request.headers()))) {
+            replyWithError(
+                    names[0],
+                    request,
+                    JetStreamErrors.BAD_REQUEST.about("a copy needs a consumer and a valid subject"));
         } else {
             byte[] headers = HeaderCheck.known(request.headers(), List.of());
             replay(

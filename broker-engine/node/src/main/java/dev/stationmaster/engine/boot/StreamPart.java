@@ -296,7 +296,7 @@ final class StreamPart {
         terms.apart().forEach(prefix -> NoJetStream.serve(parts.board(), prefix));
         ResendCopier copier = new ResendCopier(directory, groups().features(), first.streams()::replay);
         Optional<Resend> resend = stores.map(open -> new Resend(open.deadLetters(), first.router(), copier));
-        first.router().serve(ResentCopies.SUBJECTS + "*.*", first.streams()::onResendRequest);
+        first.router().serve(ResentCopies.SUBJECTS + ">", first.streams()::onResendRequest);
         Optional<StationApi.Rooms> stations = stores.map(open -> new StationApi.Rooms(
                 directory,
                 first.names(),

@@ -92,6 +92,17 @@ class CommandCodecTest {
     }
 
     @Test
+    void aReplayedMessageKeepsItsStoredForm() {
+        var command = new PartitionCommand.Append(4, "s", new byte[0], new byte[0], HeaderRules.REPLAY);
+        byte[] stored = CommandCodec.header(command);
+
+        assertThat(stored).asHexString().isEqualTo("0107" + "0000000000000004" + "0001" + "00000000" + "73");
+        assertThat(CommandCodec.read(ByteBuffer.wrap(stored), ByteBuffer.allocate(0)))
+                .usingRecursiveComparison()
+                .isEqualTo(command);
+    }
+
+    @Test
     void skipOfDroppedMessagesKeepsItsStoredForm() {
         var command =
                 new PartitionCommand.SkipMessages(4, "c", RemovalCause.TTL, List.of(new ConsumerProgress.Range(7, 9)));

@@ -48,7 +48,7 @@ final class DeadLetterQueuesCard {
             protected BackgroundTask.Work<DeadLetterQueuesView> request() {
                 ConsoleLink cluster = desk.session().link();
                 return _ -> {
-                    DeadLetterQueuesView all = cluster.replays().deadLetterQueues();
+                    DeadLetterQueuesView all = cluster.replays().deadLetterQueues("");
                     return station.isEmpty() ? all : all.of(station);
                 };
             }
@@ -98,7 +98,7 @@ final class DeadLetterQueuesCard {
         Button open = Labels.button(
                 "act-open-queue",
                 t("dead.queues.open"),
-                () -> desk.navigator().go(new Place.Station(cause.station())),
+                () -> desk.navigator().go(Place.Messages.newest(cause.station())),
                 "link");
         ReplayInput input = new ReplayInput(cause.station(), cause.moveBack().source(), text);
         Button back = desk.actions()

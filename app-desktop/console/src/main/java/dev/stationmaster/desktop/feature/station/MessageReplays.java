@@ -91,9 +91,9 @@ final class MessageReplays {
         ConsoleLink cluster = desk.session().link();
         desk.runner()
                 .run(BackgroundTask.quiet(
-                                "dead-letter-queues", _ -> cluster.replays().deadLetterQueues())
+                                "dead-letter-queues", _ -> cluster.replays().deadLetterQueues(station))
                         .onSuccess(queues -> {
-                            if (queues.includes(station)) {
+                            if (!queues.causes().isEmpty()) {
                                 new ReplayDialog(desk, input).show();
                             } else {
                                 resend.accept(message);

@@ -10,10 +10,13 @@ import dev.stationmaster.desktop.control.RailwayMap;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.CauseText;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.engine.contract.DeclaredQueue;
+import dev.stationmaster.gateway.contract.DeadLetterQueuesView;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -45,7 +48,15 @@ final class OverviewPane {
     private final ScrollPane root;
     private List<StationView.Producer> producers = List.of();
 
+    private final Desk desk;
+
+    /// If the station is an AMQP dead-letter queue.
+    private List<DeadLetterQueuesView.Cause> queueCauses = List.of();
+
+    private boolean isReadingQueue;
+
     OverviewPane(Lifetime life, StationModel model, Desk desk, Clock clock, Runnable openDeadLetters) {
+        this.desk = desk;
         this.model = model;
         this.clock = clock;
         this.openDeadLetters = openDeadLetters;
@@ -88,7 +99,10 @@ final class OverviewPane {
                 StationTable.facts(view, now));
         String group = view.groups().isEmpty() ? "" : view.groups().get(chosen).name();
         history.refresh(group, chosen);
-        causesDrawing.of(List.of(view.deadLetterCauses(), String.valueOf(view.deadLetters())), () -> causes(view));
+        causesDrawing.of(List.of(view.deadLetterCauses(), String.valueOf(view.deadLetters())), () -> showCauses(view));
+        if (view.queue() != null) {
+            readQueueCauses();
+        }
     }
 
     private static String describe(DeclaredQueue queue) {
@@ -130,24 +144,53 @@ final class OverviewPane {
         return card;
     }
 
-    private void causes(StationView view) {
+    private void readQueueCauses() {
+        if (!isReadingQueue) {
+            isReadingQueue = true;
+            ConsoleLink cluster = desk.session().link();
+            desk.runner()
+                    .run(BackgroundTask.quiet(
+                                    "dead-letter-queue",
+                                    _ -> cluster.replays()
+                                            .deadLetterQueues(model.name())
+                                            .causes())
+                            .onSuccess(found -> {
+                                if (!found.equals(queueCauses)) {
+                                    queueCauses = found;
+                                    model.state().best().ifPresent(this::showCauses);
+                                }
+                            })
+                            // A gateway of an earlier release does not have the route.
+                            .onFailure(_ -> {})
+                            .onFinished(() -> isReadingQueue = false));
+        }
+    }
+
+    private void showCauses(StationView view) {
         deadCount.setText(Figures.count(view.deadLetters()));
         deadCount.setVisible(view.deadLetters() == null || view.deadLetters() > 0);
         causes.getChildren().clear();
-        if (view.deadLetterCauses().isEmpty()) {
+        for (DeadLetterQueuesView.Cause cause : queueCauses.stream().limit(3).toList()) {
+            addCause(VisibleText.line(t("overview.dead.queue", cause.failedQueue(), cause.reason())), cause.count());
+        }
+        if (view.deadLetterCauses().isEmpty() && queueCauses.isEmpty()) {
             Label none = Labels.text(t("overview.dead.none"), "faint");
             none.getStyleClass().add("cause-row");
             none.setMaxWidth(Double.MAX_VALUE);
             causes.getChildren().add(none);
         }
         for (StationView.Cause cause : view.deadLetterCauses().stream().limit(3).toList()) {
-            Label text = Labels.text(cause.cause().isEmpty() ? t("dead.kind.poison") : CauseText.of(cause.cause()));
-            text.setMinWidth(0);
-            Label count = Labels.text(Figures.count(cause.count()));
-            count.setMinWidth(Region.USE_PREF_SIZE);
-            HBox row = Labels.row(10, text, Labels.spring(), count);
-            row.getStyleClass().add("cause-row");
-            causes.getChildren().add(row);
+            addCause(cause.cause().isEmpty() ? t("dead.kind.poison") : CauseText.of(cause.cause()), cause.count());
         }
+    }
+
+    private void addCause(String cause, long messages) {
+        Label text = Labels.text(cause);
+        text.setMinWidth(0);
+        Label count = Labels.text(Figures.count(messages));
+        count.setMinWidth(Region.USE_PREF_SIZE);
+        HBox row = Labels.row(10, text, Labels.spring(), count);
+        row.getStyleClass().add("cause-row");
+        causes.getChildren().add(row);
     }
 }

@@ -96,8 +96,10 @@ record ReplayRouter(AmqpServices services, ApiPublisher publisher) {
     }
 
     AmqpReplay.Queues queues() {
+        Map<String, List<Binding>> bySource =
+                services.topology().bindings().stream().collect(Collectors.groupingBy(Binding::source));
         Set<String> targets = services.topology().queues().stream()
-                .flatMap(this::deadLetterTargets)
+                .flatMap(queue -> deadLetterTargets(queue, bySource))
                 .collect(Collectors.toSet());
         return new AmqpReplay.Queues(services.topology().queues().stream()
                 .map(queue -> new AmqpReplay.Queue(
@@ -111,7 +113,7 @@ record ReplayRouter(AmqpServices services, ApiPublisher publisher) {
     }
 
     /// The queues that are bound to its dead-letter exchange, directly or through other exchanges.
-    private Stream<String> deadLetterTargets(Queue source) {
+    private static Stream<String> deadLetterTargets(Queue source, Map<String, List<Binding>> bySource) {
         QueueArguments arguments = source.settings().arguments();
         VirtualHost host = VirtualHost.of(source.name());
         Optional<String> exchange = arguments.deadLetterExchange();
@@ -121,9 +123,7 @@ record ReplayRouter(AmqpServices services, ApiPublisher publisher) {
         Set<String> queues = new HashSet<>();
         List<String> exchanges = new ArrayList<>(List.of(host.qualify(exchange.get())));
         for (int i = 0; i < exchanges.size(); i++) {
-            String name = exchanges.get(i);
-            for (Binding binding :
-                    services.store().bindingsWhere(each -> each.source().equals(name))) {
+            for (Binding binding : bySource.getOrDefault(exchanges.get(i), List.of())) {
                 if (!binding.isToExchange()) {
                     queues.add(binding.destination());
                 } else if (!exchanges.contains(binding.destination())) {
