@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.StationClient;
 import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.Delivery;
 import dev.stationmaster.gateway.broker.NatsPull;
@@ -259,6 +260,10 @@ final class ConsumeCommand implements Callable<Integer> {
         line.put("stream", message.stream());
         line.put("sequence", message.sequence());
         line.put("deliveries", message.deliveries());
+        message.headers().stream()
+                .filter(header -> header.getKey().equals(ResentCopies.DEAD_LETTER_HEADER)
+                        && header.getValue().matches("\\d{1,18}"))
+                .forEach(header -> line.put("deadLetter", Long.valueOf(header.getValue())));
         return withContent(line, message.headers(), message.payload());
     }
 

@@ -96,9 +96,9 @@ class BackupRestoreTest {
             assertThat(withoutReplicas(succeed(target, "definitions", "export")))
                     .isEqualTo(withoutReplicas(before.definitions()));
             assertLoadRestored(target, before, nodesAfter);
-            assertDeadLetterCanBeResent(target);
             BackupScene.assertStationRestored(target);
             BackupScene.assertRestRestored(target);
+            assertDeadLetterCanBeResent(target);
             assertThat(succeed(target, "notify", "ls").toString()).contains("on-call");
             assertThat(new ConsoleCalls(target)
                             .get("activity", ActivityView.class)

@@ -47,7 +47,6 @@ class ConsumeDeadLettersTest {
                         "--json",
                         "--data=" + cluster.data()),
                 Thread::startVirtualThread);
-        // The resend fails until the member has subscribed.
         await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
                 .until(() ->

@@ -63,9 +63,10 @@ class DispositionsTest {
         run("produce disposed order --count 2");
         long undo = link.drop(LetterSelection.ofStation(station)).undo();
         link.undo(undo);
-        awaitDispositions(station, "billing", "acknowledged", "resent", "dead", "waiting", "waiting");
+        // Sequence 4 was the resent copy.
+        awaitDispositions(station, "billing", "acknowledged", "resent", "dead", "not-recorded", "waiting", "waiting");
         link.drop(LetterSelection.ofStation(station));
-        run("group reset billing --station disposed --sequence 5");
+        run("group reset billing --station disposed --sequence 6");
 
         cluster.killNode(1);
         cluster.startNode(1);
@@ -73,10 +74,10 @@ class DispositionsTest {
         await().untilAsserted(() -> {
             GroupView group = link.group(station, "billing");
             assertThat(group.missing()).isEmpty();
-            assertThat(group.ledger().acknowledged()).isOne();
+            assertThat(group.ledger().acknowledged()).isEqualTo(2);
             assertThat(group.ledger().dispositions()).isEqualTo(new DispositionCounts(0, 0, 0, 1, 0, 1, 0));
         });
-        awaitDispositions(station, "billing", "acknowledged", "resent", "dropped", "skipped");
+        awaitDispositions(station, "billing", "acknowledged", "resent", "dropped", "not-recorded", "skipped");
         assertThat(auditLog())
                 .contains(
                         "Dropped 1 dead letters",
@@ -279,7 +280,6 @@ class DispositionsTest {
                         "--wait=2m",
                         "--data=" + cluster.data()),
                 Thread::startVirtualThread);
-        // The resend fails until the member has subscribed.
         await().until(() -> execute("dls resend " + letter.id()).exit() == 0);
         assertThat(member.join().exit()).isZero();
         await().until(() -> link.deadLetters(station).deadLetters().size() == 1);

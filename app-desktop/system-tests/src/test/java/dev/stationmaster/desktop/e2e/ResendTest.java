@@ -202,7 +202,7 @@ class ResendTest {
                     .contains("Resent 0 dead letters.");
             Product.Result duplicate = dls(cluster, "resend " + ids.getFirst());
 
-            assertThat(duplicate.err()).contains(notice, "--skip-resent");
+            assertThat(duplicate.err()).contains(notice, "no second copy");
             assertThat(duplicate.exit()).isZero();
             for (long id : ids.reversed()) {
                 assertThat(received.nextMessage(PATIENCE).getHeaders().getFirst("$memphis_pm_id"))

@@ -22,6 +22,9 @@ public final class ResentCopies {
     /// The sequence of the message that a copy repeats; 0 if that is not in the same stream.
     public static final String ORIGIN_HEADER = "sm-resent";
 
+    /// The ID of the dead letter that a copy was resent from.
+    public static final String DEAD_LETTER_HEADER = "sm-dead-letter";
+
     private static final String PREFIX = "resent to ";
 
     private ResentCopies() {}
@@ -58,7 +61,7 @@ public final class ResentCopies {
 
     /// Whether the header belongs to a copy rather than to the message that it repeats.
     public static boolean isOwnHeader(String name) {
-        return name.equals(SUBJECT_HEADER) || name.equals(ORIGIN_HEADER);
+        return name.equals(SUBJECT_HEADER) || name.equals(ORIGIN_HEADER) || name.equals(DEAD_LETTER_HEADER);
     }
 
     /// Without the headers that told a stream or queue what to do with the original, and those of an earlier

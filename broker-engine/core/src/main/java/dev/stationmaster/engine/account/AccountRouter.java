@@ -33,6 +33,11 @@ public final class AccountRouter implements Router {
     }
 
     @Override
+    public boolean deliverToPlain(String routeSubject, Message message) {
+        return board.deliverToPlain(space.outgoing(routeSubject), outgoing(message, message.subject()));
+    }
+
+    @Override
     public boolean deliver(String routeSubject, Message message) {
         return board.deliver(space.outgoing(routeSubject), outgoing(message, message.subject()));
     }

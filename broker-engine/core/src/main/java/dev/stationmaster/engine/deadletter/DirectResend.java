@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /// Sends a dead letter to a connected member on `$memphis_dls_…`, as releases up to 0.4.0 do: not stored, and
 /// without a reply subject, so that the member acknowledges it by ID. Thread-safe.
@@ -20,6 +21,20 @@ record DirectResend(Router router) {
 
     /// @return whether a member was subscribed
     boolean send(DeadLetter letter, String group, List<Map.Entry<String, String>> edited) {
+        return send(letter, group, edited, router::deliver);
+    }
+
+    /// Beside a stored copy, for the programs that only subscribe. The SDKs are in a queue group, and pull the
+    /// copy.
+    void sendToListeners(DeadLetter letter, String group, List<Map.Entry<String, String>> edited) {
+        send(letter, group, edited, router::deliverToPlain);
+    }
+
+    private static boolean send(
+            DeadLetter letter,
+            String group,
+            List<Map.Entry<String, String>> edited,
+            BiPredicate<String, Message> deliver) {
         List<Header> headers = new ArrayList<>();
         edited.forEach(header -> headers.add(new Header(header.getKey(), header.getValue())));
         // A message that was republished from an earlier resend has its ID, and clients acknowledge the first.
@@ -30,12 +45,11 @@ record DirectResend(Router router) {
         byte[] block = HeaderBlock.of(headers);
         String station = letter.station().replace('.', '#');
         String member = group.replace('.', '#');
-        boolean current = deliver(PREFIX + station + "." + member, block, letter.payload());
-        boolean older = deliver(PREFIX + station + "_" + member, block, letter.payload());
-        return current || older;
-    }
-
-    private boolean deliver(String subject, byte[] headers, byte[] payload) {
-        return router.deliver(subject, new Message(subject, "", headers, payload));
+        boolean isHeard = false;
+        // Older SDKs subscribe to the second form.
+        for (String subject : List.of(PREFIX + station + "." + member, PREFIX + station + "_" + member)) {
+            isHeard |= deliver.test(subject, new Message(subject, "", block, letter.payload()));
+        }
+        return isHeard;
     }
 }

@@ -166,7 +166,10 @@ public final class Resend {
         private Outcome finish(DeadLetter letter, String group) {
             var copy = copies.getOrDefault(letter.id(), Map.of()).get(group);
             return switch (copy == null ? new Refused(JetStreamErrors.CONSUMER_NOT_FOUND) : copy.join()) {
-                case Stored _ -> Outcome.SENT;
+                case Stored _ -> {
+                    direct.sendToListeners(letter, group, editedHeaders(letter));
+                    yield Outcome.SENT;
+                }
                 // Without a mark, an interrupted request has stored it.
                 case Duplicate _ -> letter.resent().at() == null ? Outcome.SENT : Outcome.WAITING;
                 case Refused(JetStreamError error)

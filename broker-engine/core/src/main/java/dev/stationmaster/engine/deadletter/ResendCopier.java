@@ -55,7 +55,9 @@ public record ResendCopier(Directory directory, FeatureLevel features, Appender 
         Message copy = new Message(
                 ResentCopies.subjectFor(group.replace('.', '#')),
                 "",
-                ResentCopies.headers(HeaderBlock.of(headers), subject, letter.sequence()),
+                HeaderBlock.append(
+                        ResentCopies.headers(HeaderBlock.of(headers), subject, letter.sequence()),
+                        List.of(new Header(ResentCopies.DEAD_LETTER_HEADER, Long.toString(letter.id())))),
                 letter.payload());
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         appender.replay(stream, copy, outcome::complete);

@@ -18,6 +18,11 @@ public interface Router {
     /// @return whether anybody, here or on another node, was interested
     boolean deliver(String routeSubject, Message message);
 
+    /// As [#deliver], but to no queue group. By default to nobody.
+    default boolean deliverToPlain(String routeSubject, Message message) {
+        return false;
+    }
+
     /// Whether anybody, here or on another node, would receive a message on this subject.
     boolean hasInterest(String subject);
 

@@ -117,6 +117,11 @@ public final class SwitchBoard implements Router, RemoteRoutes {
     }
 
     @Override
+    public boolean deliverToPlain(String routeSubject, Message message) {
+        return fanOut(routeSubject, message, 0, 0, List.of());
+    }
+
+    @Override
     public boolean hasInterest(String subject) {
         return interest.matchesAny(subject);
     }

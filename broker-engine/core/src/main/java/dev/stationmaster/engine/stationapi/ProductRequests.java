@@ -125,9 +125,12 @@ final class ProductRequests {
             answer.set("gone", ids(outcomes, Resend.Outcome.GONE));
             answer.set("markedBefore", ids(outcomes, Resend.Outcome.MARKED_BEFORE));
             answer.set("failed", ids(outcomes, Resend.Outcome.FAILED));
-            answer.set("waiting", ids(outcomes, Resend.Outcome.WAITING));
-            ObjectNode reasons = answer.putObject("reasons");
-            result.reasons().forEach((id, reason) -> reasons.put(Long.toString(id), reason));
+            if (outcomes.containsValue(Resend.Outcome.WAITING)) {
+                answer.set("waiting", ids(outcomes, Resend.Outcome.WAITING));
+            }
+            result.reasons()
+                    .forEach(
+                            (id, reason) -> answer.withObjectProperty("reasons").put(Long.toString(id), reason));
             return answer.put("error", "");
         } catch (MetadataException e) {
             return answer("failed to read dead letters: " + e.getMessage()).put("code", e.code());

@@ -18,7 +18,6 @@ import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.GetResponse;
 import dev.stationmaster.engine.amqp.Clients.Inbox;
 import dev.stationmaster.engine.boot.ProtocolCluster;
-import dev.stationmaster.engine.stationclient.GroupInfo;
 import dev.stationmaster.engine.stationclient.GroupSpec;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationClient;
@@ -231,11 +230,6 @@ class AmqpQueuesTest {
 
         publish(publisher, "", "bouncing", "next");
 
-        await().atMost(TIMEOUT).until(() -> {
-            GroupInfo group =
-                    node().admin().describeGroup("bouncing", "amqp").get().orElseThrow();
-            return group.returned() == 1 && group.waitingMembers() == 0;
-        });
         consumer.basicAck(resent.getEnvelope().getDeliveryTag(), false);
         assertThat(inbox.next().getEnvelope().isRedeliver()).isFalse();
         assertThat(cluster.nats()

@@ -243,7 +243,7 @@ class GrpcApiTest {
 
         cluster.resend(letter);
         Delivery resent = deliveries(member, 1).getFirst();
-        assertThat(resent.getPartition()).isZero();
+        assertThat(resent.getSequence()).isEqualTo(2);
         assertThat(resent.getMessage()).isEqualTo(message("bad").build());
         member.send(ack(resent.getId()));
         await().until(() -> cluster.deadLetters("poison").isEmpty());

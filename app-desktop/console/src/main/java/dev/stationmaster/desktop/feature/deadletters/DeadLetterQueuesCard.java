@@ -37,7 +37,8 @@ final class DeadLetterQueuesCard {
     private final LiveModel<DeadLetterQueuesView> model;
     private final VBox rows = new VBox();
     private final ScrollPane scroll = new ScrollPane(rows);
-    private final Card card = Card.titled(t("dead.queues")).with(scroll);
+    private final VBox card = new VBox();
+    private final Card content = Card.titled(t("dead.queues")).with(scroll);
     private DeadLetterQueuesView shown = DeadLetterQueuesView.NONE;
 
     /// @param station `""` for all
@@ -86,6 +87,7 @@ final class DeadLetterQueuesCard {
         scroll.setPrefViewportHeight(
                 ROW_HEIGHT * Math.min(ROWS_VISIBLE_MAX, rows.getChildren().size()));
         card.setVisible(!rows.getChildren().isEmpty());
+        card.getChildren().setAll(card.isVisible() ? List.of(content) : List.of());
     }
 
     private HBox row(Cause cause) {
