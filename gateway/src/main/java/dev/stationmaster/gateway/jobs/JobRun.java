@@ -8,6 +8,7 @@ import dev.stationmaster.metadata.MetadataException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +67,8 @@ final class JobRun {
         try {
             step = work.next(job.position(), itemsMax(job));
         } catch (JobKind.OtherGateway elsewhere) {
+            // The gateways poll at the same interval, so a fixed hold could always end just after the right one's poll.
+            closing.rest(ThreadLocalRandom.current().nextLong(HOLD.toNanos() / 2));
             save(job, new Step(job.position(), List.of(), String.valueOf(elsewhere.getMessage())));
             // The hold runs out meanwhile, and any gateway can take the job.
             closing.rest(2 * HOLD.toNanos());

@@ -170,8 +170,11 @@ public final class Resend {
                     direct.sendToListeners(letter, group, editedHeaders(letter));
                     yield Outcome.SENT;
                 }
-                // Without a mark, an interrupted request has stored it.
-                case Duplicate _ -> letter.resent().at() == null ? Outcome.SENT : Outcome.WAITING;
+                case Duplicate _ -> {
+                    direct.sendToListeners(letter, group, editedHeaders(letter));
+                    // Without a mark, an interrupted request has stored it.
+                    yield letter.resent().at() == null ? Outcome.SENT : Outcome.WAITING;
+                }
                 case Refused(JetStreamError error)
                 when error.equals(JetStreamErrors.CONSUMER_NOT_FOUND)
                         || error.equals(JetStreamErrors.STREAM_NOT_FOUND) ->

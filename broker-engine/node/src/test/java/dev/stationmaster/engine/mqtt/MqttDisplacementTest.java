@@ -7,13 +7,17 @@ import static dev.stationmaster.engine.mqtt.MqttTestClient.v5;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.boot.ProtocolCluster;
+import dev.stationmaster.engine.message.ReplayTicket;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.stationclient.PartitionLog;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import dev.stationmaster.testing.IntegrationTest;
+import io.nats.client.impl.Headers;
 import io.netty.handler.codec.mqtt.MqttProperties;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -179,5 +183,33 @@ class MqttDisplacementTest extends MqttClusterSupport {
                         .getData())
                 .asString()
                 .isEqualTo("later");
+    }
+
+    @Test
+    void aResentMessageArrivesThoughLaterOnesWereSaved() throws Exception {
+        MqttTestClient device = connect(v3("resent").cleanSession(false));
+        device.subscribe("resent/set", 1);
+        device.disconnect();
+        Headers headers = new Headers()
+                .put(ResentCopies.SUBJECT_HEADER, "mqtt$1.final.resent.set")
+                .put(ResentCopies.ORIGIN_HEADER, "0")
+                .put(ReplayTicket.HEADER, ReplayTicket.ofOrigin(0).format());
+        cluster.nats()
+                .jetStream()
+                .publish(
+                        ResentCopies.SUBJECTS + "mqtt$1.mqtt-resent",
+                        headers,
+                        "again".getBytes(StandardCharsets.UTF_8));
+        MqttTestClient control = connect(v5(""));
+        control.publish("resent/set", "later");
+        flood(control, CAPACITY * 3 / 4);
+        RecordTable sessions = cluster.services(1).table(SessionRecords.TABLE);
+        eventually()
+                .until(() ->
+                        SessionRecord.parse(sessions.get("mqtt-resent").join().orElseThrow())
+                                        .saved()
+                                != null);
+
+        assertThat(connect(v3("resent").cleanSession(false)).take(2)).contains("again", "later");
     }
 }

@@ -66,7 +66,6 @@ final class SavedBacklog {
         Map<Integer, Long> sequences = handedOver.get(stationId);
         return sequences != null
                 && message.partition() > 0
-                && HeaderBlock.value(message.headerBlock(), ResentCopies.ORIGIN_HEADER) == null
                 && message.sequence() <= sequences.getOrDefault(message.partition(), 0L);
     }
 
@@ -109,7 +108,8 @@ final class SavedBacklog {
     boolean includes(long stationId, StationMessage message) {
         return session != null
                 && message.partition() > 0
-                && message.sequence() <= session.savedThrough(stationId, message.partition());
+                && message.sequence() <= session.savedThrough(stationId, message.partition())
+                && HeaderBlock.value(message.headerBlock(), ResentCopies.ORIGIN_HEADER) == null;
     }
 
     /// Completes when the deletions so far have ended. Never fails.
