@@ -228,6 +228,8 @@ promise(["sdk 40", "sdk 41"], async (t) => {
   await t.publish(name, "x", { "$memphis_producedBy": "shop", trace: "abc" });
   await wire.ask("$memphis_consumer_creations", consumerOf(wire, name, "Readers"));
   wire.send("SUB _INBOX.one 9\r\n", `SUB $memphis_dls_${internal(name)}.readers $memphis_dls_${internal(name)}.readers 10\r\n`);
+  // An SDK's queue subscription gets nothing, because the SDK pulls the resend. A plain subscriber is still served.
+  wire.send(`SUB $memphis_dls_${internal(name)}.readers 11\r\n`);
   wire.pub(`$JS.API.CONSUMER.MSG.NEXT.${internal(name)}$1.readers`, "_INBOX.one", '{"expires":5000000000,"batch":1}');
   const message = await wire.next("HMSG");
   wire.pub(message.reply, "", "+TERM");
@@ -243,6 +245,9 @@ promise(["sdk 40", "sdk 41"], async (t) => {
   await t.lettersOf(name, 1);
   wire.pub("$memphis_pm_acks", "", JSON.stringify({ id: String(row.id), cg_name: headers.$memphis_pm_cg_name }));
   yes(await until(async () => !(await t.letters(name)).length), "the ack does not remove it");
+  wire.pub(`$JS.API.CONSUMER.MSG.NEXT.${internal(name)}$1.readers`, "_INBOX.one", '{"expires":5000000000,"batch":1}');
+  const pulled = await wire.next("HMSG");
+  eq([pulled.data, pulled.reply.startsWith("$JS.ACK."), pulled.headers.includes("$memphis_pm_id")], ["x", true, false]);
 });
 
 const CONTENT = { json: '{"type":"object","required":["id"]}', protobuf: 'syntax = "proto3";\nmessage Person { int32 id = 1; }\n' };

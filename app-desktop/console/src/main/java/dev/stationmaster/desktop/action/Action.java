@@ -62,7 +62,7 @@ public enum Action {
     RETAINED_CLEAR(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "topic clear {0} --yes"),
     MESSAGES_EXPORT(Glyph.DOWN_RIGHT, Guard.NONE, KeyCode.E, "export {0} {1*}"),
     MESSAGES_REPLAY(Glyph.UP_RIGHT, Guard.NONE, null, "replay {0} {1*}"),
-    MESSAGES_IMPORT(Glyph.UP_RIGHT, Guard.NONE, null, "replay --file=FILE --to-station {0}"),
+    MESSAGES_IMPORT(Glyph.UP_RIGHT, Guard.NONE, null, "replay --file=FILE --to-station={0}"),
     MESSAGES_DELETE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "delete {0} {2*} --yes"),
     SCHEDULE_CANCEL(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "schedule cancel {0} {1} --yes"),
     SCHEDULE_SEND(Glyph.UP_RIGHT, Guard.CONFIRM, null, "schedule send {0} {1}"),

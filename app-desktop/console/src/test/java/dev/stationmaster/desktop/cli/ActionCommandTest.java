@@ -42,6 +42,8 @@ class ActionCommandTest {
             case STATION_EDIT -> List.of("7", "--retention=age=8d");
             case ORDER_CHECK -> List.of("--members=7", "--strict-order");
             case MESSAGES_EXPORT -> List.of("7", "--to=8.csv", "--only=1/2,3/4");
+            case MESSAGES_REPLAY -> List.of("7", "--to-group=8", "--only=1/2,3/4");
+            case LETTERS_MOVE_BACK -> List.of("7", "--failed-queue=8", "--reason=rejected");
             case MESSAGES_DELETE -> List.of("7", "2", "1/2", "3/4");
             case SCHEDULE_CANCEL, SCHEDULE_SEND -> List.of("7", "1/2");
             default -> List.of("7", "8");
