@@ -62,7 +62,7 @@ public final class ConsoleRooms {
         this.clock = clock;
         this.desk = new Desk(
                 session,
-                new Navigator(session.connected() ? new Place.Cluster() : new Place.FirstRun()),
+                new Navigator(session.connected() ? Place.Overview.ALL : new Place.FirstRun()),
                 new DialogService(),
                 new Notices(),
                 theme,
@@ -157,7 +157,7 @@ public final class ConsoleRooms {
     }
 
     private void goToLastPlace() {
-        desk.navigator().go(Place.of(desk.clusterPreferences().place()).orElseGet(Place.Cluster::new));
+        desk.navigator().go(Place.of(desk.clusterPreferences().place()).orElse(Place.Overview.ALL));
     }
 
     /// Connects to the local cluster if one is running, unless the user starts one in the meantime.

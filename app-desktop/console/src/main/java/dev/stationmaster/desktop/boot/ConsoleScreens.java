@@ -168,7 +168,7 @@ final class ConsoleScreens {
         shellModel.needsWhole(place instanceof Place.Cluster);
         return switch (place) {
             case Place.FirstRun() -> new FirstRunScreen(desk, life, firstRun.get(), stationScreens::showSent);
-            case Place.Cluster() -> cluster(life);
+            case Place.Cluster _, Place.Overview _, Place.Follow _ -> cluster(life);
             case Place.Drills() -> new DrillsScreen(desk, life, drills);
             case Place.Stations() -> new StationsScreen(desk, life, stations, stationDeeds, this::nodes);
             case Place.Station station -> stationScreens.overview(station, life);

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.control;
 
 /// The marks and icons of the console as paths on a grid of 16; drawn by us, so that no font decides their shape.
 public enum Glyph {
+    MAP("M1.6 6.2h3.6v3.6H1.6z M10.8 2h3.6v3.6h-3.6z M10.8 10.4h3.6V14h-3.6z M5.2 8H8 M10.8 3.8H8v8.4h2.8", false),
     CLUSTER("M3 3.5h10v3.6H3z M3 8.9h10v3.6H3z M5 5.3h2.4 M5 10.7h2.4", false),
     STATIONS("M8 2.9a5.1 5.1 0 1 0 0 10.2a5.1 5.1 0 1 0 0-10.2z M1 8h14", false),
     GROUPS(

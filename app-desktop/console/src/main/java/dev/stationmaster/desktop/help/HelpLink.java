@@ -16,6 +16,8 @@ public record HelpLink(String path, String anchor) {
         return parse(
                 switch (place) {
                     case Place.FirstRun _ -> "docs/install.md#first-start";
+                    case Place.Overview _ -> "docs/map.md";
+                    case Place.Follow _ -> "docs/search.md";
                     case Place.Cluster _ -> "docs/console.md";
                     case Place.Drills _ -> "docs/drills.md";
                     case Place.Stations _ -> "docs/concepts.md#stations";

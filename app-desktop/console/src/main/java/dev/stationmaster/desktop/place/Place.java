@@ -11,6 +11,16 @@ import java.util.Optional;
 public sealed interface Place {
     record FirstRun() implements Place {}
 
+    /// The map of the whole system.
+    ///
+    /// @param focus the ID of the vertex that the map is focused on; `""` for all
+    record Overview(String focus) implements Place {
+        public static final Overview ALL = new Overview("");
+    }
+
+    /// The messages of all stations that contain a text, such as an order's ID.
+    record Follow(String text) implements Place {}
+
     record Cluster() implements Place {}
 
     /// Failure drills.
@@ -142,6 +152,7 @@ public sealed interface Place {
 
     /// The entries of the sidebar, in the order of Ctrl+1…9.
     enum Entry {
+        OVERVIEW(Glyph.MAP, Overview.ALL),
         CLUSTER(Glyph.CLUSTER, new Cluster()),
         STATIONS(Glyph.STATIONS, new Stations()),
         GROUPS(Glyph.GROUPS, new Groups()),
@@ -185,7 +196,8 @@ public sealed interface Place {
     /// The sidebar entry that this place belongs to.
     default Entry entry() {
         return switch (this) {
-            case FirstRun(), Cluster() -> Entry.CLUSTER;
+            case FirstRun _, Overview _, Follow _ -> Entry.OVERVIEW;
+            case Cluster() -> Entry.CLUSTER;
             case Drills() -> Entry.CLUSTER;
             case Stations() -> Entry.STATIONS;
             case Station(var _) -> Entry.STATIONS;
@@ -215,6 +227,7 @@ public sealed interface Place {
     /// The place that this one is a part of; itself at the top.
     default Place up() {
         return switch (this) {
+            case Overview _, Follow _ -> Overview.ALL;
             case Drills() -> new Cluster();
             case Station(var _) -> new Stations();
             case Messages(var station, var _, var _, var _) -> new Station(station);
@@ -237,6 +250,11 @@ public sealed interface Place {
     default String address() {
         Address address = switch (this) {
             case FirstRun() -> Address.of("first-run");
+            case Overview(var focus) ->
+                focus.isEmpty()
+                        ? Address.of("overview")
+                        : Address.of("overview").with("focus", focus);
+            case Follow(var text) -> Address.of("follow").with("text", text);
             case Cluster() -> Address.of("cluster");
             case Drills() -> Address.of("drills");
             case Stations() -> Address.of("stations");
@@ -311,6 +329,9 @@ public sealed interface Place {
         return switch (path.size()) {
             case 1 ->
                 switch (path.getFirst()) {
+                    case "overview" ->
+                        Optional.of(new Overview(address.parameters().getOrDefault("focus", "")));
+                    case "follow" -> Optional.of(new Follow(address.parameters().getOrDefault("text", "")));
                     case "cluster" -> Optional.of(new Cluster());
                     case "drills" -> Optional.of(new Drills());
                     case "stations" -> Optional.of(new Stations());

@@ -11,6 +11,10 @@ class PlaceTest {
     @Test
     void everyPlaceIsFoundAgainByItsAddress() {
         for (Place place : List.of(
+                Place.Overview.ALL,
+                new Place.Overview("service:a/b &c"),
+                new Place.Follow(""),
+                new Place.Follow("order #4711 & 50%?"),
                 new Place.Cluster(),
                 new Place.Stations(),
                 new Place.Station("orders"),
