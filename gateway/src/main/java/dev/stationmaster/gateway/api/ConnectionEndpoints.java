@@ -1,11 +1,13 @@
 package dev.stationmaster.gateway.api;
 
+import static dev.stationmaster.gateway.endpoint.Permission.Global.AUTHENTICATED;
 import static dev.stationmaster.gateway.endpoint.Permission.Global.MANAGE;
 
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import dev.stationmaster.gateway.contract.DisconnectRequest;
 import dev.stationmaster.gateway.contract.DoneView;
+import dev.stationmaster.gateway.contract.SystemMapView;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.gateway.endpoint.Parameter;
@@ -65,6 +67,10 @@ public final class ConnectionEndpoints {
             .accepts(DisconnectRequest.class)
             .returns(DoneView.class)
             .errors(400, 404, 406);
+
+    public static final ApiEndpoint<Void, SystemMapView> MAP = ApiEndpoint.get("/api/console/map", AUTHENTICATED)
+            .summary("Get the services, exchanges and stations, and the flows of messages between them")
+            .returns(SystemMapView.class);
 
     private ConnectionEndpoints() {}
 }

@@ -52,6 +52,7 @@ import dev.stationmaster.gateway.connection.RoleIndex;
 import dev.stationmaster.gateway.connection.SdkClientNames;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectView;
+import dev.stationmaster.gateway.contract.SystemMapView;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.deadletter.MendQuery;
 import dev.stationmaster.gateway.definitions.DefinitionsApplier;
@@ -86,6 +87,7 @@ import dev.stationmaster.gateway.management.JobRoutes;
 import dev.stationmaster.gateway.management.LogRoutes;
 import dev.stationmaster.gateway.management.LossRoutes;
 import dev.stationmaster.gateway.management.ManagementSite;
+import dev.stationmaster.gateway.management.MapRoutes;
 import dev.stationmaster.gateway.management.MessageRoutes;
 import dev.stationmaster.gateway.management.MonitoringRoutes;
 import dev.stationmaster.gateway.management.MqttPublishRoutes;
@@ -266,6 +268,7 @@ final class Sites {
                 .with(new UserRoutes(
                         new UsersQuery(userAdmin, connz), userAdmin, new UserImpactQuery(userAdmin, stations))::addTo)
                 .with(connectionRoutes(connz)::addTo)
+                .with(new MapRoutes(_ -> new SystemMapView(List.of(), List.of(), List.of()))::addTo)
                 .with(new MqttSessionRoutes(new MqttSessionAdmin(brokers.internal(), watch::look))::addTo)
                 .with(closedConnectionRoutes(connz)::addTo)
                 .with(new CompatUserRoutes(userAdmin, config.connectionToken())::addTo)

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.link;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import dev.stationmaster.gateway.contract.DisconnectRequest;
+import dev.stationmaster.gateway.contract.SystemMapView;
 
 /// The part of a [ConsoleLink] that lists and closes client connections.
 public interface ConnectionsLink {
@@ -16,4 +17,7 @@ public interface ConnectionsLink {
     ClosedConnectionsView closed(ClosedConnectionsView.Outcome outcome, String filter);
 
     void disconnect(DisconnectRequest request);
+
+    /// Which clients publish and consume where. A gateway of release 0.4.0 responds with 404.
+    SystemMapView map();
 }

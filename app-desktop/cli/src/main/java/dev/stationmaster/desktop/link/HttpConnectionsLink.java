@@ -4,6 +4,7 @@ import dev.stationmaster.gateway.api.ConnectionEndpoints;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import dev.stationmaster.gateway.contract.DisconnectRequest;
+import dev.stationmaster.gateway.contract.SystemMapView;
 
 /// A [ConnectionsLink] on the management API.
 record HttpConnectionsLink(ApiClient api) implements ConnectionsLink {
@@ -31,5 +32,10 @@ record HttpConnectionsLink(ApiClient api) implements ConnectionsLink {
     @Override
     public void disconnect(DisconnectRequest request) {
         api.send(ConnectionEndpoints.DISCONNECT.call().body(request));
+    }
+
+    @Override
+    public SystemMapView map() {
+        return api.send(ConnectionEndpoints.MAP.call());
     }
 }

@@ -8,6 +8,7 @@ import dev.stationmaster.gateway.contract.ConnectionsView.NodeCount;
 import dev.stationmaster.gateway.contract.ConnectionsView.Row;
 import dev.stationmaster.gateway.contract.ConnectionsView.Traffic;
 import dev.stationmaster.gateway.contract.DisconnectRequest;
+import dev.stationmaster.gateway.contract.SystemMapView;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -79,6 +80,8 @@ public final class PreviewConnections implements ConnectionsLink {
                     SINCE,
                     SINCE + 60_000)));
 
+    private volatile SystemMapView map = PreviewMap.shop();
+
     public volatile boolean isThirdNodeSilent;
     public volatile ConnectionsView.Order order = ConnectionsView.Order.USER;
 
@@ -124,5 +127,14 @@ public final class PreviewConnections implements ConnectionsLink {
     @Override
     public void disconnect(DisconnectRequest request) {
         open.removeIf(row -> DisconnectRequest.of(row).equals(request));
+    }
+
+    @Override
+    public SystemMapView map() {
+        return map;
+    }
+
+    public void setMap(SystemMapView map) {
+        this.map = map;
     }
 }
