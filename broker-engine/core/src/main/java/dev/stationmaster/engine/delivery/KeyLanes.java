@@ -87,6 +87,19 @@ final class KeyLanes {
         return lane;
     }
 
+    /// @return whether the message was behind the lane's head
+    boolean tryRemove(Lane lane, long sequence) {
+        for (int at = lane.start + 1; at < lane.end; at++) {
+            if (lane.sequences[at] == sequence) {
+                lane.end--;
+                System.arraycopy(lane.sequences, at + 1, lane.sequences, at, lane.end - at);
+                messages--;
+                return true;
+            }
+        }
+        return false;
+    }
+
     boolean has(String key) {
         return byKey.containsKey(key);
     }

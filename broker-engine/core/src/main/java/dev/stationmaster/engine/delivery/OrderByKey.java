@@ -245,7 +245,7 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
             return 0;
         }
         long copy = resends.nextCopy(Math.max(copySearchFrom, scanFrom));
-        while (copy != 0 && heldOriginOf(copy) == 0) {
+        while (copy != 0 && (heldOriginOf(copy) == 0 || placedEarly.contains(copy))) {
             copySearchFrom = copy + 1;
             copy = resends.nextCopy(copySearchFrom);
         }
@@ -405,6 +405,22 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
     @Override
     public void onDeadLetterTaken(long sequence) {
         releases.onDeadLetterTaken(sequence);
+        maybeAdvanceCopyOf(sequence);
+    }
+
+    /// After a reset, a message can fail while its copy already waits behind it.
+    private void maybeAdvanceCopyOf(long origin) {
+        Resends resends = replicated.resends();
+        if (resends == null || !resends.isOpen(origin) || !replicated.heldKeys().containsKey(origin)) {
+            return;
+        }
+        long copy = resends.copyOf(origin, Long.MAX_VALUE);
+        Lane lane = lanes.withHead(origin);
+        if (lane != null && lanes.tryRemove(lane, copy)) {
+            placeBeforeOrigin(copy, origin);
+        }
+        copySearchFrom = Math.min(copySearchFrom, copy);
+        deliverSoon();
     }
 
     @Override

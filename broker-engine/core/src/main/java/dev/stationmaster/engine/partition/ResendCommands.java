@@ -62,7 +62,7 @@ record ResendCommands(StreamState stream, StreamFiles files, ConsumerTable consu
             return;
         }
         Disposition ofCopy = state.disposition(sequence);
-        if (ofCopy == Disposition.EXPIRED || ofCopy == Disposition.DISCARDED) {
+        if (ofCopy == Disposition.EXPIRED || ofCopy == Disposition.DISCARDED || ofCopy == Disposition.REMOVED) {
             return;
         }
         resends.addFinished(origin);
@@ -103,9 +103,10 @@ record ResendCommands(StreamState stream, StreamFiles files, ConsumerTable consu
         }
     }
 
-    /// A later consumer of the same name must not get the copies of a deleted one.
+    /// A later consumer of the same name must not get the copies of a deleted one. A sealed stream keeps them: a
+    /// restore deletes an existing consumer to put the archived one in its place.
     void removeCopies(ConsumerEntry deleted) {
-        while (hasCopies(deleted)) {
+        while (!stream.config().sealed() && hasCopies(deleted)) {
             stream.remove(stream.firstOf(deleted.copySubject()), RemovalCause.CONSUMED);
         }
     }

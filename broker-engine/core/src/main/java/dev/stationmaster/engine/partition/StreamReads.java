@@ -139,7 +139,7 @@ final class StreamReads {
 
     @Nullable
     StoredMessage loadLast(String pattern) {
-        long last = stream.lastMatching(SubjectFilter.of(simplified(ResentCopies.selection(List.of(pattern), ""))));
+        long last = stream.lastMatching(published(List.of(pattern)));
         return last == 0 ? null : load(last);
     }
 
@@ -270,7 +270,7 @@ final class StreamReads {
     }
 
     SubjectPage subjects(String pattern, int offset, int limit) {
-        return stream.subjectPage(SubjectFilter.of(List.of(pattern)), offset, limit);
+        return stream.subjectPage(published(List.of(pattern)), offset, limit);
     }
 
     SequenceSet lastPerSubject(List<String> filters) {
@@ -281,7 +281,7 @@ final class StreamReads {
 
     SequenceSet lastPerSubject(List<String> filters, long throughInclusive, int limit) {
         SequenceSet found = new SequenceSet();
-        stream.forEachSubject(SubjectFilter.of(simplified(ResentCopies.selection(filters, ""))), (subject, _) -> {
+        stream.forEachSubject(published(filters), (subject, _) -> {
             long last = found.count() < limit ? lastThrough(subject, throughInclusive) : 0;
             if (last != 0) {
                 found.add(last);
@@ -298,6 +298,11 @@ final class StreamReads {
             sequence = from < first ? 0 : files.log().previous(subject, from, first);
         }
         return sequence;
+    }
+
+    /// Matches no resent copies.
+    private SubjectFilter published(List<String> filters) {
+        return SubjectFilter.of(simplified(ResentCopies.selection(filters, "")));
     }
 
     /// The filters without the subject of a consumer's copies, if that changes nothing for the stored messages.

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.partition;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.consumer.ConsumerLedger;
@@ -19,11 +20,21 @@ import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.Action;
 import dev.stationmaster.engine.replication.PartitionCommand.PutConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.ResolveDeadLetters;
+import dev.stationmaster.engine.replication.PartitionCommand.RestoreDone;
+import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
+import dev.stationmaster.engine.stream.StreamFeatures;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +66,11 @@ class ResentCopiesTest {
         Settings settings = new Settings();
         settings.retention = retention;
         settings.maxPerSubject = 1;
-        partition = Partition.create(1, settings.stream(), SECOND, directory);
+        create(settings.stream());
+    }
+
+    private void create(StreamConfig config) {
+        partition = Partition.create(1, config, SECOND, directory);
         partition.ledgers().setTime(SECOND);
         partition.ledgers().start();
         partition.ledgers().setRecordsDispositions(true);
@@ -166,6 +181,26 @@ class ResentCopiesTest {
     }
 
     @Test
+    void aCopyThatIsLostLeavesTheDeadLetterOfItsOrigin() throws IOException {
+        create(Retention.LIMITS);
+        resend(1);
+        ByteArrayOutputStream image = new ByteArrayOutputStream();
+        partition.writeImage(new DataOutputStream(image));
+        partition.close();
+        partition = Partition.restore(new DataInputStream(new ByteArrayInputStream(image.toByteArray())), directory);
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String bytes = Files.readString(file, ISO_8859_1);
+                Files.writeString(file, bytes.replace("sm-resent", "xx-resent"), ISO_8859_1);
+            }
+        }
+
+        assertThat(fail(2)).isEmpty();
+
+        assertThat(partition.hasFinishedResends("g")).isFalse();
+    }
+
+    @Test
     void theCopiesOfADeletedConsumerGoWithIt() {
         create(Retention.LIMITS);
         resend(1);
@@ -186,6 +221,52 @@ class ResentCopiesTest {
         assertThat(send(new ReplayTicket("j", 5, 0, 0))).isEqualTo(new Outcome.Duplicate(ReplayTicket.TAKEN_BEFORE));
         assertThat(send(new ReplayTicket("k", 5, 0, 0))).isEqualTo(new Outcome.Stored(4));
         assertThat(backlog("g")).isEqualTo(3);
+    }
+
+    @Test
+    void aConsumerThatARestoreReplacesKeepsItsCopies() {
+        create(Retention.LIMITS);
+        resend(1);
+        byte[] image = partition.archiveHead(true).consumers().getFirst();
+        partition.restored(new RestoreDone(1, partition.config().closedForRestore(), 0, 0, 0, Map.of()));
+
+        partition.deleteConsumer("g", SECOND);
+        partition.restoreConsumer(image);
+
+        assertThat(backlog("g")).isOne();
+    }
+
+    @Test
+    void aCopyThatExpiresLeavesNoDeleteMarker() {
+        Settings settings = new Settings();
+        settings.maxAge = SECOND;
+        settings.allowRollup = true;
+        create(settings.stream().withFeatures(new StreamFeatures(true, SECOND, false, false, false)));
+        resend(1);
+
+        partition.append("s.b", HeaderBlock.NONE, new byte[1], 2 * SECOND);
+
+        assertThat(partition.hasCopies()).isFalse();
+    }
+
+    @Test
+    void aMessageOfTheMaximumSizeCanBeResent() {
+        Settings settings = new Settings();
+        settings.maxMessageSize = 1;
+        create(settings.stream());
+
+        assertThat(resend(1)).isEqualTo(new Outcome.Stored(2));
+        assertThat(partition.appendReplayed(
+                        ReplayTicket.ofOrigin(0), ResentCopies.subjectFor("g"), HeaderBlock.NONE, new byte[2], SECOND))
+                .isEqualTo(new Outcome.Refused(JetStreamErrors.MESSAGE_SIZE_EXCEEDS_MAXIMUM_ALLOWED));
+    }
+
+    @Test
+    void copiesAreNotAmongTheStreamsSubjects() {
+        create(Retention.LIMITS);
+        resend(1);
+
+        assertThat(partition.subjects(">", 0, 10).total()).isOne();
     }
 
     @Test

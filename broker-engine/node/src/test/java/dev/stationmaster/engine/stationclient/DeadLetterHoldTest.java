@@ -53,6 +53,31 @@ class DeadLetterHoldTest {
     }
 
     @Test
+    void aWaitingResendReleasesAKeyThatFailsAgainAfterAReset(@TempDir Path folder) throws Exception {
+        try (ProtocolCluster cluster = ProtocolCluster.start(folder, 1)) {
+            cluster.createStation("orders", 1, "message_age_sec", "");
+            try (BlockingClient client = join(cluster)) {
+                orderByKey(cluster);
+                List.of("first", "second").forEach(text -> client.publish("orders/ann", text));
+                settle(client, "first", Settlement.GIVE_UP);
+            }
+            cluster.resend(deadLetter(cluster));
+            byte[] start = "{\"seq\":1}".getBytes(StandardCharsets.UTF_8);
+            assertThat(cluster.nats()
+                            .request("$JS.API.CONSUMER.RESET.orders$1.billing", start, TIMEOUT)
+                            .getData())
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("reset_seq");
+
+            try (BlockingClient client = join(cluster)) {
+                settle(client, "first", Settlement.GIVE_UP);
+                settle(client, "first", Settlement.ACK);
+                settle(client, "second", Settlement.ACK);
+            }
+        }
+    }
+
+    @Test
     void aResendReachesAHeldKeyBeyondTheFullLookAhead(@TempDir Path folder) throws Exception {
         try (ProtocolCluster cluster = ProtocolCluster.start(folder, 1)) {
             cluster.createStation("orders", 1, "message_age_sec", "");

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.stream;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.RemovalCause;
+import dev.stationmaster.engine.message.ResentCopies;
 import dev.stationmaster.engine.schedule.MessageTtl;
 import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import dev.stationmaster.engine.time.GoDuration;
@@ -103,7 +104,9 @@ public final class MessageExpiry {
         }
         String subject = store.subject(sequence);
         stream.remove(sequence, cause);
-        if (stream.countOf(subject) > 0 || stream.lastSequence() >= StreamState.SEQUENCE_MAX) {
+        if (ResentCopies.isCopy(subject)
+                || stream.countOf(subject) > 0
+                || stream.lastSequence() >= StreamState.SEQUENCE_MAX) {
             return;
         }
         byte[] headers = HeaderBlock.of(List.of(

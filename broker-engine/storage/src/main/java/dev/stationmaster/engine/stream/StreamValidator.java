@@ -55,7 +55,7 @@ final class StreamValidator {
         if (StoredSize.utf8Length(subject) > SUBJECT_MAX) {
             return new AppendResult.Refused(JetStreamErrors.BAD_REQUEST);
         }
-        JetStreamError tooLarge = checkSize(headers, payload);
+        JetStreamError tooLarge = checkSize(subject, headers, payload);
         if (tooLarge != null) {
             return new AppendResult.Refused(tooLarge);
         }
@@ -81,7 +81,7 @@ final class StreamValidator {
             return sequencesUsedUp();
         }
         // What an archive holds was allowed when it was stored.
-        JetStreamError tooLarge = copy.isRestored() ? null : checkSize(headers, payload);
+        JetStreamError tooLarge = copy.isRestored() ? null : checkSize(subject, headers, payload);
         int subjectBytes = StoredSize.utf8Length(subject);
         if (tooLarge != null || subjectBytes > SUBJECT_MAX) {
             return new AppendResult.Refused(tooLarge == null ? JetStreamErrors.BAD_REQUEST : tooLarge);
@@ -132,8 +132,10 @@ final class StreamValidator {
         return null;
     }
 
-    private @Nullable JetStreamError checkSize(byte[] headers, byte[] payload) {
-        if (config().maxMessageSize() >= 0 && (long) headers.length + payload.length > config().maxMessageSize()) {
+    private @Nullable JetStreamError checkSize(String subject, byte[] headers, byte[] payload) {
+        // A resent copy has more headers than the message that the stream has accepted.
+        long size = ResentCopies.isCopy(subject) ? payload.length : (long) headers.length + payload.length;
+        if (config().maxMessageSize() >= 0 && size > config().maxMessageSize()) {
             return JetStreamErrors.MESSAGE_SIZE_EXCEEDS_MAXIMUM_ALLOWED;
         }
         return headers.length > headerBytesMax
