@@ -6,6 +6,8 @@ import dev.stationmaster.desktop.theme.Theme;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleFunction;
+import javafx.beans.property.DoubleProperty;
+import javafx.geometry.Dimension2D;
 import javafx.geometry.Point2D;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.AccessibleRole;
@@ -17,9 +19,10 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import javafx.scene.shape.StrokeLineCap;
+import javafx.scene.transform.Scale;
 import org.jspecify.annotations.Nullable;
 
-/// A diagram of any height: controls, which take the focus, over lines on a canvas. It scrolls vertically and follows
+/// A diagram of any size: controls, which take the focus, over lines on a canvas. It scrolls and follows
 /// the focus. The canvas is only as large as the visible part.
 public final class BoxDiagram extends CanvasControl {
     private static final double SCROLL_BAR = 14;
@@ -38,23 +41,35 @@ public final class BoxDiagram extends CanvasControl {
     ///
     /// @param bounds in the order of Tab; the same nodes at each width
     /// @param connectors the last is on top
-    public record Arrangement(double height, Map<Region, Rectangle2D> bounds, List<Connector> connectors) {}
+    /// @param width 0 if the diagram adapts to the available width
+    public record Arrangement(
+            double height, Map<Region, Rectangle2D> bounds, List<Connector> connectors, double width) {
+        public Arrangement(double height, Map<Region, Rectangle2D> bounds, List<Connector> connectors) {
+            this(height, bounds, connectors, 0);
+        }
+    }
 
-    private final Pane content = new Pane();
+    private final Scale scale = new Scale();
+    private final Pane boxes = new Pane();
+    private final Pane content = new Pane(boxes);
     private final PlainScroll scroll = new PlainScroll(content);
     private DoubleFunction<Arrangement> layout = _ -> new Arrangement(0, Map.of(), List.of());
     private Arrangement arrangement = layout.apply(0);
-    private double arrangedWidth;
+    private Dimension2D arrangedSize = new Dimension2D(0, 0);
+    private double scaleMin = 1;
     private Facts facts = Facts.NONE;
 
     public BoxDiagram(Lifetime life, Theme theme) {
         super(life, theme);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.setFocusTraversable(false);
+        boxes.setManaged(false);
+        boxes.getTransforms().add(scale);
         overlay(scroll);
         // Unlike those of an image, its children are read aloud.
         life.follow(accessibleRoleProperty(), _ -> setAccessibleRole(AccessibleRole.PARENT));
         life.follow(scroll.vvalueProperty(), _ -> redraw());
+        life.follow(scroll.hvalueProperty(), _ -> redraw());
         life.follow(sceneProperty().flatMap(Scene::focusOwnerProperty), this::maybeReveal);
     }
 
@@ -64,35 +79,63 @@ public final class BoxDiagram extends CanvasControl {
         layout = next;
         facts = table;
         List<Connector> before = arrangement.connectors();
-        arrange(getWidth());
+        arrange(getWidth(), getHeight());
         List<Region> nodes = List.copyOf(arrangement.bounds().keySet());
-        if (!content.getChildren().equals(nodes)) {
+        if (!boxes.getChildren().equals(nodes)) {
             nodes.forEach(node -> node.setManaged(false));
-            content.getChildren().setAll(nodes);
+            boxes.getChildren().setAll(nodes);
         }
         if (tabularProperty().get() || !arrangement.connectors().equals(before)) {
             redraw();
         }
     }
 
-    private void arrange(double width) {
-        arrangedWidth = width;
+    /// How far a diagram with a width of its own may shrink to fit; the rest is scrolled.
+    public void setScaleMin(double value) {
+        scaleMin = value;
+        arrange(getWidth(), getHeight());
+        redraw();
+    }
+
+    private void arrange(double width, double height) {
+        arrangedSize = new Dimension2D(width, height);
         arrangement = layout.apply(width - SCROLL_BAR);
-        content.setMinHeight(arrangement.height());
-        content.setPrefHeight(arrangement.height());
+        if (arrangement.width() > 0) {
+            fit(width - SCROLL_BAR, height - SCROLL_BAR);
+        }
+        content.setMinSize(arrangement.width() * scale.getX(), arrangement.height() * scale.getY());
+        content.setPrefHeight(content.getMinHeight());
         arrangement
                 .bounds()
                 .forEach((node, at) -> node.resizeRelocate(at.getMinX(), at.getMinY(), at.getWidth(), at.getHeight()));
     }
 
+    private void fit(double width, double height) {
+        double widthFit = width / arrangement.width();
+        double heightFit = height / arrangement.height();
+        // Shrinking is of no use in a direction that has to be scrolled anyway.
+        double factor = Math.clamp(heightFit < scaleMin ? widthFit : Math.min(widthFit, heightFit), scaleMin, 1);
+        scale.setX(factor);
+        scale.setY(factor);
+        scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.AS_NEEDED);
+        scroll.setPannable(true);
+    }
+
     /// Scrolls as little as is needed to show one of its nodes.
     public void reveal(Node node) {
         Rectangle2D at = arrangement.bounds().get(node);
-        if (at != null && hiddenHeight() > 0) {
-            double top = Math.min(
-                    at.getMinY() - REVEAL_MARGIN,
-                    Math.max(scrolledHeight(), at.getMaxY() + REVEAL_MARGIN - getHeight()));
-            scroll.setVvalue(Math.clamp(top / hiddenHeight(), 0, 1));
+        if (at != null) {
+            reveal(scroll.vvalueProperty(), at.getMinY(), at.getMaxY(), getHeight(), hiddenHeight());
+            reveal(scroll.hvalueProperty(), at.getMinX(), at.getMaxX(), getWidth(), hiddenWidth());
+        }
+    }
+
+    private void reveal(DoubleProperty position, double from, double to, double visible, double hidden) {
+        if (hidden > 0) {
+            double start = Math.min(
+                    from * scale.getX() - REVEAL_MARGIN,
+                    Math.max(position.get() * hidden, to * scale.getX() + REVEAL_MARGIN - visible));
+            position.set(Math.clamp(start / hidden, 0, 1));
         }
     }
 
@@ -104,11 +147,11 @@ public final class BoxDiagram extends CanvasControl {
     }
 
     private double hiddenHeight() {
-        return Math.max(0, arrangement.height() - getHeight());
+        return Math.max(0, content.getMinHeight() - scroll.getViewportBounds().getHeight());
     }
 
-    private double scrolledHeight() {
-        return Math.rint(scroll.getVvalue() * hiddenHeight());
+    private double hiddenWidth() {
+        return Math.max(0, content.getMinWidth() - scroll.getViewportBounds().getWidth());
     }
 
     @Override
@@ -123,10 +166,15 @@ public final class BoxDiagram extends CanvasControl {
 
     @Override
     protected void draw(GraphicsContext graphics, Palette palette, double width, double height) {
-        if (width != arrangedWidth) {
-            arrange(width);
+        if (!arrangedSize.equals(new Dimension2D(width, height))) {
+            arrange(width, height);
         }
-        graphics.translate(0, -scrolledHeight());
+        // The scroll bars decide how much is hidden.
+        scroll.resize(width, height);
+        scroll.layout();
+        graphics.translate(
+                -Math.rint(scroll.getHvalue() * hiddenWidth()), -Math.rint(scroll.getVvalue() * hiddenHeight()));
+        graphics.scale(scale.getX(), scale.getY());
         graphics.setLineCap(StrokeLineCap.BUTT);
         arrangement.connectors().forEach(connector -> draw(graphics, palette.get(connector.color()), connector));
     }

@@ -4,7 +4,7 @@ import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 
 /// Cuts a text to the room it has on a canvas. Confined to the FX thread.
-final class Ellipsis {
+public final class Ellipsis {
     private static final Text RULER = new Text();
 
     private Ellipsis() {}
@@ -27,7 +27,7 @@ final class Ellipsis {
         return text.substring(0, low) + "…";
     }
 
-    static double width(String text, Font font) {
+    public static double width(String text, Font font) {
         RULER.setFont(font);
         RULER.setText(text);
         return RULER.getLayoutBounds().getWidth();
