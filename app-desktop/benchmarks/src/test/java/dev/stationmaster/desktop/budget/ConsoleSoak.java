@@ -41,7 +41,7 @@ public final class ConsoleSoak {
     /// `./bench` creates the bucket and the store. The round ends on a screen without data.
     private static final List<Place> PLACES = Stream.concat(
                     Stream.of(
-                            new Place.Drills(),
+                            new Place.Follow("4711"),
                             new Place.Station(STATION),
                             Place.Messages.newest(STATION),
                             new Place.Journey(STATION, 1, 1),

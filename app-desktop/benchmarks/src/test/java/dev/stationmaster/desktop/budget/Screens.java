@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.ManyStations;
 import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.desktop.preview.PreviewSessions;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
@@ -40,6 +41,8 @@ final class Screens {
     private static final Duration LOOK = Duration.ofSeconds(8);
 
     private static final List<Place> PLACES = List.of(
+            Place.Overview.ALL,
+            new Place.Follow("4711"),
             new Place.Cluster(),
             new Place.Stations(),
             new Place.Station("orders"),
@@ -59,7 +62,10 @@ final class Screens {
             new Place.Logs("", 0),
             new Place.Users(),
             new Place.Connections(),
+            new Place.RefusedConnections(),
+            new Place.ClosedConnections(),
             new Place.MqttSessions(""),
+            new Place.MqttSession(PreviewSessions.HOME),
             Place.Exchanges.ALL,
             Place.Topics.ALL,
             new Place.Activity(),

@@ -108,6 +108,7 @@ public final class ConsoleShots {
                 .map(StationsView.Row::name)
                 .orElse("hello");
         Map<String, Place> views = new LinkedHashMap<>();
+        views.put("map", Place.Overview.ALL);
         views.put("cluster", new Place.Cluster());
         views.put("stations", new Place.Stations());
         views.put("station", new Place.Station(station));
@@ -131,6 +132,8 @@ public final class ConsoleShots {
         link.setSchema(station, new StationSchema("order", false));
         Window window = open(List.of(link));
         window.act(4, () -> window.theme.toneProperty().set(Tone.LIGHT));
+        window.go(Place.Overview.ALL);
+        window.save("map");
         window.go(new Place.Cluster());
         window.press("steps-hide");
         window.save("cluster");

@@ -25,6 +25,21 @@ final class CommandHelp {
             Map.entry(3, "A port is already in use."),
             Map.entry(4, "The data directory is in use by another process."));
 
+    /// The program's commands under the headings of the console's sidebar.
+    private static final List<Map.Entry<String, String>> COMMAND_GROUPS = List.of(
+            Map.entry("Overview", "up down status map follow dismiss sample open"),
+            Map.entry(
+                    "Stations",
+                    "station produce tail search export replay delete schedule topic exchange kv object schema"),
+            Map.entry("Groups", "group consume peek check"),
+            Map.entry("Dead letters", "dls"),
+            Map.entry("Clients", "connection session user"),
+            Map.entry(
+                    "Cluster",
+                    "node restart scale rebalance moves logs doctor diagnostics audit job drill bench backup restore"
+                            + " recover database run hosts broker gateway"),
+            Map.entry("Settings", "notify definitions"));
+
     private static final int WIDTH = 100;
     private static final int OPTION_WIDTH = 32;
 
@@ -39,7 +54,7 @@ final class CommandHelp {
                 UsageMessageSpec.SECTION_KEY_OPTION_LIST,
                 help -> section("Options", options(help, false)) + section("Common options", options(help, true)));
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
-        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> section("Commands", help.commandList()));
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandHelp::commands);
         program.setHelpSectionMap(sections).setUsageHelpWidth(WIDTH).setUsageHelpLongOptionsMaxWidth(OPTION_WIDTH);
     }
 
@@ -83,6 +98,27 @@ final class CommandHelp {
                 || option.versionHelp()
                 || (option.userObject() instanceof Field field
                         && (field.getDeclaringClass() == Common.class || field.getDeclaringClass() == Remote.class));
+    }
+
+    private static String commands(Help help) {
+        if (help.commandSpec().parent() != null) {
+            return section("Commands", help.commandList());
+        }
+        Map<String, Help> remaining = new LinkedHashMap<>(help.subcommands());
+        StringBuilder text = new StringBuilder();
+        for (Map.Entry<String, String> group : COMMAND_GROUPS) {
+            Map<String, Help> members = new LinkedHashMap<>();
+            for (String name : group.getValue().split(" ", -1)) {
+                help.subcommands().forEach((names, command) -> {
+                    if (command.commandSpec().name().equals(name)) {
+                        members.put(names, command);
+                    }
+                });
+            }
+            remaining.keySet().removeAll(members.keySet());
+            text.append(section(group.getKey(), help.commandList(members)));
+        }
+        return text + section("Other commands", help.commandList(remaining));
     }
 
     private static String options(Help help, boolean common) {

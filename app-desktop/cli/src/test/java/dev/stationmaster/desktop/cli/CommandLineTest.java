@@ -180,6 +180,23 @@ class CommandLineTest {
     }
 
     @Test
+    void everyCommandIsListedUnderAHeadingOfTheSidebar() {
+        assertThat(run("--help")).isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .containsSubsequence(
+                        "Overview:",
+                        "  up ",
+                        "Stations:",
+                        "Groups:",
+                        "Dead letters:",
+                        "  dls ",
+                        "Clients:",
+                        "Cluster:",
+                        "Settings:")
+                .doesNotContain("Other commands");
+    }
+
+    @Test
     void theVersionIsThatOfTheBuild() {
         assertThat(run("--version")).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8).strip()).matches("Stationmaster \\d+\\.\\d+\\.\\d+[^$]*");

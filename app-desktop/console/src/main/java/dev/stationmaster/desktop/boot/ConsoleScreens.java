@@ -71,6 +71,7 @@ import dev.stationmaster.desktop.shell.AttentionModel;
 import dev.stationmaster.desktop.shell.ClusterPageExtension;
 import dev.stationmaster.desktop.shell.DeadLetterCalls;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.shell.OpenPorts;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.desktop.shell.Session;
 import dev.stationmaster.desktop.shell.ShellModel;
@@ -207,13 +208,7 @@ final class ConsoleScreens {
             case Place.Activity() ->
                 new ActivityScreen(desk, life, new ActivityModel(desk.session()::link, desk.runner(), clock));
             case Place.Logs logs -> logs(logs, life);
-            case Place.Connect() ->
-                new ConnectScreen(
-                        desk,
-                        life,
-                        new ConnectModel(desk.session()::link, desk.runner(), clock),
-                        events.events(),
-                        clock.millis());
+            case Place.Connect() -> connect(life);
             case Place.Users() ->
                 new UsersScreen(desk, life, new UsersModel(desk.session()::link, desk.runner(), clock));
             case Place.RefusedConnections() -> closedConnections(Outcome.REFUSED, life);
@@ -272,6 +267,19 @@ final class ConsoleScreens {
                 stopCluster,
                 this::newStation,
                 extensions);
+    }
+
+    private Screen connect(Lifetime life) {
+        ConnectScreen screen = new ConnectScreen(
+                desk,
+                life,
+                new ConnectModel(desk.session()::link, desk.runner(), clock),
+                events.events(),
+                clock.millis());
+        life.follow(
+                shellModel.stateProperty(),
+                state -> state.best().map(OpenPorts::of).ifPresent(screen::showOtherPorts));
+        return screen;
     }
 
     private Screen schemas(String name, Lifetime life) {

@@ -150,7 +150,7 @@ public sealed interface Place {
 
     record Settings() implements Place {}
 
-    /// The entries of the sidebar, in the order of Ctrl+1…9.
+    /// The screens that the sidebar and the palette name. [SidebarSection] groups them.
     enum Entry {
         OVERVIEW(Glyph.MAP, Overview.ALL),
         CLUSTER(Glyph.CLUSTER, new Cluster()),
@@ -166,6 +166,7 @@ public sealed interface Place {
         CONNECTIONS(Glyph.CONNECTIONS, new Connections()),
         EXCHANGES(Glyph.EXCHANGES, Exchanges.ALL),
         TOPICS(Glyph.TOPICS, Topics.ALL),
+        DRILLS(Glyph.PLAY, new Drills()),
         SETTINGS(Glyph.SETTINGS, new Settings());
 
         private final Glyph glyph;
@@ -198,7 +199,7 @@ public sealed interface Place {
         return switch (this) {
             case FirstRun _, Overview _, Follow _ -> Entry.OVERVIEW;
             case Cluster() -> Entry.CLUSTER;
-            case Drills() -> Entry.CLUSTER;
+            case Drills() -> Entry.DRILLS;
             case Stations() -> Entry.STATIONS;
             case Station(var _) -> Entry.STATIONS;
             case Messages(var _, var _, var _, var _) -> Entry.STATIONS;

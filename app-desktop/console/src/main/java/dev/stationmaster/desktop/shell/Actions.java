@@ -54,9 +54,11 @@ public final class Actions {
 
     /// Shows a place in the dashboard, for a browser or to send the address to somebody.
     public Deed open(Place place) {
-        return Deed.of(Action.OPEN, List.of(place.address()), () -> {
+        // The dashboard has its overview at the root.
+        String page = place.entry() == Place.Entry.OVERVIEW ? "" : place.address();
+        return Deed.of(Action.OPEN, List.of(page), () -> {
             URI cluster = session.link().credentials().api();
-            runner.run(BackgroundTask.quiet("open the browser", _ -> Browser.open(cluster, place.address()))
+            runner.run(BackgroundTask.quiet("open the browser", _ -> Browser.open(cluster, page))
                     .onFailure(notices::failed));
         });
     }

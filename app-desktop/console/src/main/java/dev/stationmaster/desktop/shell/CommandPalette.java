@@ -44,28 +44,34 @@ final class CommandPalette {
     }
 
     private static final int SHOWN = 50;
+    private static final int VISIBLE_ROWS = 9;
 
     private final StackPane layer = new StackPane();
     private final TextField field = new TextField();
     private final ListView<Command> list = new ListView<>();
     private final Supplier<List<Command>> commands;
     private final Function<String, Optional<Command>> address;
+    private final Function<String, Optional<Command>> fallback;
     private final Function<List<String>, Stream<Command>> search;
     private final Consumer<Runnable> load;
     private List<Command> offered = List.of();
+    private boolean hasMatches;
 
     /// @param address what an address leads to, if the typed text is one
+    /// @param fallback what any text can be used for; listed after the matches, but always in view
     /// @param search further commands that match the typed fragments
     /// @param load loads further commands when the palette opens, and then calls its argument
     CommandPalette(
             Supplier<List<Command>> commands,
             Function<String, Optional<Command>> address,
+            Function<String, Optional<Command>> fallback,
             Function<List<String>, Stream<Command>> search,
             Consumer<Runnable> load) {
         this.search = search;
         this.load = load;
         this.commands = commands;
         this.address = address;
+        this.fallback = fallback;
         field.setId("palette-field");
         field.setPromptText(t("palette.prompt"));
         field.getStyleClass().add("palette-field");
@@ -116,7 +122,7 @@ final class CommandPalette {
         if (!isOpen()) {
             return;
         }
-        Command selected = list.getSelectionModel().getSelectedItem();
+        Command selected = hasMatches ? list.getSelectionModel().getSelectedItem() : null;
         offered = commands.get();
         filter(field.getText());
         if (selected != null) {
@@ -141,8 +147,12 @@ final class CommandPalette {
                         .flatMap(commands -> commands)
                         .limit(SHOWN)
                         .toList());
+        hasMatches = !list.getItems().isEmpty();
+        fallback.apply(typed.strip())
+                .ifPresent(
+                        command -> list.getItems().add(Math.min(list.getItems().size(), VISIBLE_ROWS - 1), command));
         list.getSelectionModel().selectFirst();
-        list.setPrefHeight(Math.clamp(list.getItems().size(), 1, 9) * 34 + 12);
+        list.setPrefHeight(Math.clamp(list.getItems().size(), 1, VISIBLE_ROWS) * 34 + 12);
     }
 
     private void key(KeyEvent event) {

@@ -105,6 +105,7 @@ public final class DialogService {
         next = new Lifetime();
         layer.setVisible(true);
         focus.requestFocus();
+        FocusTrap.hold(layer, shown);
     }
 
     /// In a low window the body scrolls, so that the title and the buttons stay in view.

@@ -1,14 +1,18 @@
 package dev.stationmaster.desktop.shell;
 
+import dev.stationmaster.desktop.live.Lifetime;
 import java.util.List;
 import java.util.stream.Stream;
+import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.Scene;
 import javafx.scene.TraversalDirection;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import org.jspecify.annotations.Nullable;
 
-/// Makes Tab and Shift+Tab wrap around inside a dialog, so that they do not reach the controls that it covers.
+/// Keeps the focus inside a dialog, so that no key reaches the controls that it covers.
 final class FocusTrap {
     private FocusTrap() {}
 
@@ -18,6 +22,30 @@ final class FocusTrap {
                 event.consume();
             }
         });
+    }
+
+    /// Takes the focus back when an arrow key or the covered screen moves it out.
+    static void hold(Parent dialog, Lifetime shown) {
+        Scene scene = dialog.getScene();
+        if (scene == null) {
+            return;
+        }
+        // Later, because the focus cannot be moved while it is changing.
+        shown.onEnd(scene.focusOwnerProperty()
+                .subscribe((previous, _) -> Platform.runLater(() -> {
+                    if (!shown.hasEnded() && !isInAnyDialog(scene.getFocusOwner())) {
+                        stops(dialog)
+                                .filter(stop -> stop.equals(previous))
+                                .findFirst()
+                                .orElse(dialog)
+                                .requestFocus();
+                    }
+                }))::unsubscribe);
+    }
+
+    /// A dialog of the window can cover one of a screen.
+    private static boolean isInAnyDialog(@Nullable Node node) {
+        return node != null && (node.getStyleClass().contains("dialog-layer") || isInAnyDialog(node.getParent()));
     }
 
     private static boolean tryWrap(Parent dialog, boolean isBackward) {
@@ -34,7 +62,8 @@ final class FocusTrap {
         return true;
     }
 
-    private static Stream<Node> stops(Node node) {
+    /// The nodes that Tab reaches, in its order.
+    static Stream<Node> stops(Node node) {
         if (!node.isVisible() || node.isDisabled()) {
             return Stream.empty();
         }

@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.help.HelpLink;
 import dev.stationmaster.desktop.help.HelpView;
+import dev.stationmaster.desktop.help.ManualIndex;
 import dev.stationmaster.desktop.link.Browser;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.task.BackgroundTask;
@@ -55,6 +56,10 @@ final class HelpWindow {
         Theme theme = desk.theme();
         Rectangle2D screen = Screen.getPrimary().getVisualBounds();
         HelpView view = new HelpView(this::browse);
+        desk.runner()
+                .run(BackgroundTask.quiet("index the manual", _ -> ManualIndex.read())
+                        .onSuccess(view::setIndex)
+                        .onFailure(desk.notices()::failed));
         Scene scene = new Scene(
                 view,
                 Math.min(WIDTH * theme.scale(), screen.getWidth() * SCREEN_SHARE_MAX),

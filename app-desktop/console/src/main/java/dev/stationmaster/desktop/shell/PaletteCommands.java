@@ -5,8 +5,10 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.DataTable;
 import dev.stationmaster.desktop.control.Glyph;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.place.SidebarSection;
 import dev.stationmaster.desktop.shell.CommandPalette.Command;
 import dev.stationmaster.desktop.shell.ScreenCommand.Scope;
 import java.util.ArrayList;
@@ -48,6 +50,12 @@ final class PaletteCommands {
             for (Place.Entry entry : Place.Entry.values()) {
                 all.add(to(entry.glyph(), entry.label(), t("palette.place"), entry.place()));
             }
+            SidebarSection clients = SidebarSection.CLIENTS;
+            all.add(to(
+                    clients.glyph(),
+                    clients.label(),
+                    t("palette.place"),
+                    clients.entries().getFirst().place()));
             List<String> stations =
                     targets.of(Scope.STATION).stream().map(List::getFirst).toList();
             for (String name : stations) {
@@ -55,7 +63,7 @@ final class PaletteCommands {
                         Glyph.STATIONS, StationName.queueLabel(name), t("palette.station"), new Place.Station(name)));
             }
             for (List<String> group : targets.of(Scope.GROUP)) {
-                String name = group.getLast() + " · " + StationName.of(group.getFirst());
+                String name = GroupLabel.of(group.getLast()) + " · " + StationName.of(group.getFirst());
                 all.add(to(Glyph.GROUPS, name, t("palette.group"), new Place.Group(group.getFirst(), group.getLast())));
             }
             for (String name : stations) {
@@ -98,6 +106,14 @@ final class PaletteCommands {
         return typed.matches(".*[/?].*") && desk.session().connected()
                 ? Place.of(typed).map(place -> to(Glyph.RIGHT, place.address(), t("palette.place"), place))
                 : Optional.empty();
+    }
+
+    /// Searches the messages of all stations for the typed text.
+    Optional<Command> follow(String typed) {
+        return typed.isEmpty() || !desk.session().connected()
+                ? Optional.empty()
+                : Optional.of(to(
+                        Glyph.SEARCH, t("palette.follow", typed), t("palette.follow.kind"), new Place.Follow(typed)));
     }
 
     private Command to(Glyph glyph, String text, String kind, Place place) {

@@ -13,6 +13,7 @@ import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Navigator;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.place.SidebarSection;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.gateway.contract.StationsView;
 import java.util.Comparator;
@@ -51,6 +52,8 @@ public final class ShellView extends StackPane {
     private final RightsModel rights;
     private final QueueNamesModel queueNames;
     private final SessionNamesModel sessionNames;
+    private final UnusedScreensModel unusedScreens;
+    private final SideBar sideBar;
     private final ScreenFactory screens;
     private final StackPane middle = new StackPane() {
         @Override
@@ -86,6 +89,8 @@ public final class ShellView extends StackPane {
                 new QueueNamesModel(desk.session(), desk.runner(), () -> tables().forEach(DataTable::refresh));
         this.sessionNames =
                 new SessionNamesModel(desk.session(), desk.runner(), () -> tables().forEach(DataTable::refresh));
+        this.unusedScreens = new UnusedScreensModel(desk.session(), desk.runner());
+        this.sideBar = new SideBar(desk, model, attention, unusedScreens);
         this.screens = screens;
         this.help = new HelpWindow(desk);
         this.palette = createPalette(new PaletteTargets(desk, model, stationDeeds));
@@ -97,7 +102,7 @@ public final class ShellView extends StackPane {
         BorderPane frame = new BorderPane();
         frame.setTop(new VBox(
                 new TitleBar(desk, model, palette::open, this::showHelp), new RemoteStripe(desk.session(), model)));
-        frame.setLeft(new OverflowPane(new SideBar(desk, model, attention)));
+        frame.setLeft(new OverflowPane(sideBar));
         frame.setCenter(center);
         frame.setBottom(new StatusBar(desk, model, this::openTasks));
         desk.notices().node().setMaxSize(420, USE_PREF_SIZE);
@@ -108,6 +113,7 @@ public final class ShellView extends StackPane {
                         new StackPane(
                                 frame, desk.dialogs().node(), desk.notices().node(), palette.node())));
         OverflowTooltip.install(this);
+        FilterExit.install(middle);
         Tables.saveColumnChoices(this, desk::clusterPreferences);
         new TableExport(desk, name -> TableExport.showSaveDialog(this, name)).install(this);
         addEventFilter(KeyEvent.KEY_PRESSED, this::key);
@@ -130,7 +136,7 @@ public final class ShellView extends StackPane {
                 () -> new ScreenCommandRunner.OpenScreen(Objects.requireNonNull(screen), life, firstModels));
         ScreenCommandSearch search = new ScreenCommandSearch(desk, targets, runner, this::deeds);
         desk.session().linkProperty().subscribe(_ -> targets.load(() -> {}));
-        return new CommandPalette(commands::all, commands::address, search::find, targets::load);
+        return new CommandPalette(commands::all, commands::address, commands::follow, search::find, targets::load);
     }
 
     /// One beat of the clock: asks for what is seen, unless paused or not connected.
@@ -142,6 +148,9 @@ public final class ShellView extends StackPane {
                 queueNames.refresh();
                 sessionNames.refresh();
                 attention.refresh();
+                if (desk.navigator().place() instanceof Place.Stations list) {
+                    unusedScreens.maybeRefresh(list);
+                }
             }
         } else if (screen != null
                 && screen.worksOffline()
@@ -196,6 +205,7 @@ public final class ShellView extends StackPane {
         }
         firstModels = desk.session().connected() ? next.live() : List.of();
         firstModels.forEach(LiveModel::refresh);
+        unusedScreens.maybeRefresh(place);
     }
 
     private boolean isInPage(@Nullable Node node) {
@@ -243,6 +253,9 @@ public final class ShellView extends StackPane {
     }
 
     private void key(KeyEvent event) {
+        if (isCovered() && event.getCode() != KeyCode.ESCAPE && event.getCode() != KeyCode.F1) {
+            return;
+        }
         // A text takes back what was typed.
         boolean isUndo = event.isShortcutDown()
                 && event.getCode() == KeyCode.Z
@@ -257,7 +270,7 @@ public final class ShellView extends StackPane {
     /// Letters work with Ctrl, Delete as it is where nobody writes.
     private boolean deed(KeyEvent event) {
         boolean isWriting = event.getTarget() instanceof TextInputControl && !event.isShortcutDown();
-        if (isWriting || isCovered() || event.getCode().isLetterKey() != event.isShortcutDown()) {
+        if (isWriting || event.getCode().isLetterKey() != event.isShortcutDown()) {
             return false;
         }
         Optional<Deed> meant = deeds().stream()
@@ -307,7 +320,7 @@ public final class ShellView extends StackPane {
                 step(event.getCode() == KeyCode.LEFT);
             }
             case BACK_SPACE -> {
-                if (event.getTarget() instanceof TextInputControl || isCovered()) {
+                if (event.getTarget() instanceof TextInputControl) {
                     return false;
                 }
                 navigator.go(navigator.place().up());
@@ -372,9 +385,9 @@ public final class ShellView extends StackPane {
 
     private void goTo(String digit) {
         int index = Integer.parseInt(digit.substring(digit.length() - 1)) - 1;
-        Place.Entry[] entries = Place.Entry.values();
-        if (index >= 0 && index < entries.length && desk.session().connected()) {
-            desk.navigator().go(entries[index].place());
+        SidebarSection[] sections = SidebarSection.values();
+        if (index >= 0 && index < sections.length) {
+            sideBar.open(sections[index]);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.place.SidebarSection;
 import dev.stationmaster.gateway.contract.AttentionView;
 import java.util.EnumMap;
 import java.util.Map;
@@ -16,50 +17,28 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// The places of the console; the one we are at is lit.
+/// The sections of the console. The open one lists its screens below it, and the current screen is highlighted.
 final class SideBar extends VBox {
     private static final PseudoClass HERE = PseudoClass.getPseudoClass("here");
 
+    private final Desk desk;
+    private final UnusedScreensModel unused;
+    private final Map<SidebarSection, Button> sections = new EnumMap<>(SidebarSection.class);
     private final Map<Place.Entry, Button> entries = new EnumMap<>(Place.Entry.class);
     private final Label dead = Labels.text("", "count-bad");
     private final Label groups = Labels.text("", "count-warn");
+    private final Button more = child("more", Texts.t("nav.more"), this::showUnused);
 
-    SideBar(Desk desk, ShellModel model, AttentionModel attention) {
+    SideBar(Desk desk, ShellModel model, AttentionModel attention, UnusedScreensModel unused) {
+        this.desk = desk;
+        this.unused = unused;
         getStyleClass().add("side-bar");
-        dead.setVisible(false);
-        for (Place.Entry entry : Place.Entry.values()) {
-            Label name = Labels.text(entry.label());
-            name.setMaxWidth(Double.MAX_VALUE);
-            HBox.setHgrow(name, Priority.ALWAYS);
-            HBox content = Labels.row(11, new Icon(entry.glyph(), 15), name);
-            if (entry == Place.Entry.DEAD_LETTERS) {
-                content.getChildren().add(dead);
-            } else if (entry == Place.Entry.GROUPS) {
-                content.getChildren().add(groups);
-            }
-            Button button = new Button();
-            button.setGraphic(content);
-            content.prefWidthProperty().bind(button.widthProperty().subtract(20));
-            button.setId("nav-" + entry.id());
-            button.setAccessibleText(entry.label());
-            button.getStyleClass().setAll("place");
-            button.setMaxWidth(Double.MAX_VALUE);
-            button.setOnAction(event -> desk.navigator().go(entry.place()));
-            button.disableProperty()
-                    .bind(desk.session()
-                            .linkProperty()
-                            .map(link -> link.isEmpty()
-                                    && entry != Place.Entry.CLUSTER
-                                    && entry != Place.Entry.SETTINGS
-                                    && (entry != Place.Entry.LOGS
-                                            || desk.session().dataDirectory().isEmpty())));
-            entries.put(entry, button);
-            getChildren().add(button);
+        for (SidebarSection section : SidebarSection.values()) {
+            add(section);
         }
-        desk.navigator()
-                .placeProperty()
-                .subscribe(place -> entries.forEach(
-                        (entry, button) -> button.pseudoClassStateChanged(HERE, entry == place.entry())));
+        desk.navigator().placeProperty().subscribe(_ -> update());
+        desk.session().linkProperty().subscribe(_ -> update());
+        unused.entries().subscribe(this::update);
         model.letters().subscribe(letters -> {
             dead.setVisible(letters.orElse(0L) > 0);
             dead.setText(Figures.count(letters.orElse(0L)));
@@ -70,10 +49,99 @@ final class SideBar extends VBox {
                         attention.current().map(AttentionView::groupCount).orElse(0)));
     }
 
+    /// Opens the first of the section's screens that is available, if any.
+    void open(SidebarSection section) {
+        if (section == SidebarSection.OVERVIEW && !desk.session().connected()) {
+            desk.navigator().go(new Place.FirstRun());
+        } else {
+            section.entries().stream()
+                    .filter(this::isAvailable)
+                    .findFirst()
+                    .map(Place.Entry::place)
+                    .ifPresent(desk.navigator()::go);
+        }
+    }
+
+    private void add(SidebarSection section) {
+        HBox content = Labels.row(11, new Icon(section.glyph(), 15), name(section.label()));
+        if (section == SidebarSection.DEAD_LETTERS) {
+            content.getChildren().add(dead);
+        } else if (section == SidebarSection.GROUPS) {
+            content.getChildren().add(groups);
+        }
+        Button button = button(section.id(), section.label(), content, () -> open(section));
+        sections.put(section, button);
+        getChildren().add(button);
+        for (Place.Entry entry : section.children()) {
+            Button child =
+                    child(entry.id(), entry.label(), () -> desk.navigator().go(entry.place()));
+            entries.put(entry, child);
+            getChildren().add(child);
+        }
+        if (section == SidebarSection.STATIONS) {
+            getChildren().add(more);
+        }
+    }
+
+    private static Button child(String id, String label, Runnable action) {
+        Button button = button(id, label, Labels.row(0, name(label)), action);
+        button.getStyleClass().add("place-child");
+        button.managedProperty().bind(button.visibleProperty());
+        return button;
+    }
+
+    private static Label name(String label) {
+        Label name = Labels.text(label);
+        name.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(name, Priority.ALWAYS);
+        return name;
+    }
+
+    private static Button button(String id, String label, HBox content, Runnable action) {
+        Button button = new Button();
+        button.setGraphic(content);
+        content.prefWidthProperty().bind(button.widthProperty().subtract(20));
+        button.setId("nav-" + id);
+        button.setAccessibleText(label);
+        button.getStyleClass().setAll("place");
+        button.setMaxWidth(Double.MAX_VALUE);
+        button.setOnAction(_ -> action.run());
+        return button;
+    }
+
+    private void update() {
+        Place.Entry current = desk.navigator().place().entry();
+        SidebarSection open = SidebarSection.of(current);
+        sections.forEach((section, button) -> {
+            button.pseudoClassStateChanged(HERE, section == open && !entries.containsKey(current));
+            button.setDisable(section.entries().stream().noneMatch(this::isAvailable));
+        });
+        entries.forEach((entry, button) -> {
+            button.pseudoClassStateChanged(HERE, entry == current);
+            button.setDisable(!isAvailable(entry));
+            button.setVisible(
+                    open.entries().contains(entry) && !unused.entries().contains(entry));
+        });
+        more.setVisible(open == SidebarSection.STATIONS && !unused.entries().isEmpty());
+    }
+
+    private void showUnused() {
+        Place.Entry first = SidebarSection.STATIONS.children().getFirst();
+        unused.entries().clear();
+        Objects.requireNonNull(entries.get(first)).requestFocus();
+    }
+
+    private boolean isAvailable(Place.Entry entry) {
+        return desk.session().connected()
+                || entry == Place.Entry.OVERVIEW
+                || entry == Place.Entry.SETTINGS
+                || (entry == Place.Entry.LOGS && !desk.session().remote());
+    }
+
     private void showGroups(int count) {
         groups.setVisible(count > 0);
         groups.setText(Figures.count(count));
-        Objects.requireNonNull(entries.get(Place.Entry.GROUPS))
+        Objects.requireNonNull(sections.get(SidebarSection.GROUPS))
                 .setAccessibleHelp(count > 0 ? Texts.t("attention.groups", count) : "");
     }
 }

@@ -18,9 +18,8 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 
-/// The foot of the window: whole or not, rates, lag, dead letters, running tasks, ports. Its figures are links, which
+/// The foot of the window: whole or not, rates, lag, dead letters, running tasks. Its figures are links, which
 /// stay the same while their numbers change: one of them may have the focus.
 final class StatusBar extends HBox {
     private final Desk desk;
@@ -37,18 +36,16 @@ final class StatusBar extends HBox {
     private final Label deadFigure = Labels.text("", "tone-text-bad");
     private final HBox figures = Labels.row(18, nodes, in, out, lag, dead);
     private final HBox tasks = Labels.row(18);
-    private final PortList ports;
 
     StatusBar(Desk desk, ShellModel model, Runnable openTasks) {
         this.desk = desk;
-        ports = new PortList(port -> desk.actions().copy(port));
-        HBox.setHgrow(ports, Priority.ALWAYS);
+
         getStyleClass().add("status-bar");
         in.setGraphic(figure("status.in", inFigure, "/s"));
         out.setGraphic(figure("status.out", outFigure, "/s"));
         lag.setGraphic(figure("status.lag", lagFigure, ""));
         dead.setGraphic(deadFigure);
-        getChildren().addAll(none, figures, tasks, ports);
+        getChildren().addAll(none, figures, tasks);
         model.stateProperty().subscribe(this::show);
         model.letters().subscribe(letters -> {
             see(dead, letters.map(count -> count > 0).orElse(true));
@@ -66,11 +63,11 @@ final class StatusBar extends HBox {
         see(figures, isKnown);
         if (!isKnown) {
             none.getChildren().setAll(mark(Glyph.RING, "faint", withoutFigures(state)));
-            ports.show(List.of());
+
             return;
         }
         state.best().ifPresent(view -> figures(view, ShellModel.health(state), ShellModel.trouble(state)));
-        ports.setVisible(ShellModel.isCurrent(state));
+
         figures.setOpacity(ShellModel.isCurrent(state) ? 1 : 0.55);
     }
 
@@ -99,7 +96,6 @@ final class StatusBar extends HBox {
         inFigure.setText(floor + Figures.rate(totals.inPerSecond()));
         outFigure.setText(floor + Figures.rate(totals.outPerSecond()));
         lagFigure.setText(Figures.count(totals.lag()));
-        ports.show(health.equals("unknown") ? List.of() : OpenPorts.of(view));
     }
 
     private static void see(Node node, boolean isSeen) {

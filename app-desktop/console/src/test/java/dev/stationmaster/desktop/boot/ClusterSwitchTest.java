@@ -108,7 +108,7 @@ class ClusterSwitchTest {
         assertThat(remote.session().mask().isEmpty()).isTrue();
         assertThat(Figures.zone()).isEqualTo(ZoneId.systemDefault());
         assertThat(driver.find("act-cluster-stop")).isNull();
-        assertThat(remote.navigator().place()).isEqualTo(new Place.Cluster());
+        assertThat(remote.navigator().place()).isEqualTo(Place.Overview.ALL);
         assertThatThrownBy(() -> before.session().link().cluster()).isInstanceOf(LinkException.class);
         assertThat(Files.readString(file)).contains("clusters.remote").doesNotContain(PreviewGateway.PASSWORD);
         checkGuards(remote);

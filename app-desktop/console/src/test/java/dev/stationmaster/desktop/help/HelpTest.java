@@ -56,9 +56,13 @@ class HelpTest {
                     .toList();
         }
         assertThat(links).hasSizeGreaterThan(30);
+        ManualIndex index = ManualIndex.read();
         for (HelpLink link : Stream.concat(links.stream(), Stream.of(new HelpLink("README.md", "")))
                 .toList()) {
             HelpPage page = HelpPage.read(link).orElseThrow(() -> new AssertionError(link + " is not included"));
+            assertThat(index.search(page.title()))
+                    .extracting(found -> found.link().path())
+                    .contains(link.path());
             assertThat(descendants(page.document())
                             .map(node -> node instanceof Link to
                                     ? to.getDestination()
@@ -108,6 +112,13 @@ class HelpTest {
             assertThat(((Label) view.lookup("#help-matches")).getText()).startsWith("2 of ");
             assertThat(MarkdownRenderer.plainText((TextFlow) view.lookup(".help-match")))
                     .contains("tray");
+
+            console.act(() -> {
+                find.setText("ANONYMOUS clients mqtt");
+                find.fireEvent(new ActionEvent());
+            });
+            assertThat(((Label) view.lookup("#help-title")).getText()).isEqualTo("Security");
+            assertThat(view.lookup(".help-match").getUserData()).isEqualTo("anonymous-mqtt-clients");
 
             console.act(() -> console.desk().navigator().go(new Place.Users()));
             keyboard.runCommand("help");

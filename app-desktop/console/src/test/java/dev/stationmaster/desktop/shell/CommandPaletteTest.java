@@ -149,6 +149,19 @@ class CommandPaletteTest {
     }
 
     @Test
+    void enterFollowsATextThatMatchesNothingElse() throws Exception {
+        start(new OffscreenConsole(link, folder));
+        keyboard.runCommand(" Order-4711 ");
+        assertThat(console.desk().navigator().place()).isEqualTo(new Place.Follow("Order-4711"));
+
+        keyboard.shortcut(KeyCode.K);
+        keyboard.type("e");
+        assertThat(console.<ListView<Command>>find("#palette-list").getItems().subList(1, 9))
+                .extracting(Command::text)
+                .contains("Find “e” in all messages");
+    }
+
+    @Test
     void aReaderFindsNoChange() throws Exception {
         link.rights = PreviewLink.READER;
         start(new OffscreenConsole(link, folder));
@@ -201,7 +214,9 @@ class CommandPaletteTest {
         ListView<Command> list = console.find("#palette-list");
         return Camera.onFx(() -> {
             field.setText(typed);
-            return List.copyOf(list.getItems());
+            return list.getItems().stream()
+                    .filter(command -> !command.kind().equals(t("palette.follow.kind")))
+                    .toList();
         });
     }
 

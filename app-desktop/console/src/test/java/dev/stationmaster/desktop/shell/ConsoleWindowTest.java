@@ -40,6 +40,7 @@ class ConsoleWindowTest extends WindowTest {
     @Start
     void start(Stage stage) {
         open(stage);
+        rooms.desk().navigator().go(new Place.Cluster());
     }
 
     @Test
@@ -334,6 +335,8 @@ class ConsoleWindowTest extends WindowTest {
     void aScreenThatWasLeftIsForgotten(FxRobot robot) {
         List<Place> places = List.of(
                 new Place.Cluster(),
+                Place.Overview.ALL,
+                new Place.Follow("4711"),
                 new Place.Stations(),
                 new Place.Station("orders"),
                 Place.Messages.newest("orders"),

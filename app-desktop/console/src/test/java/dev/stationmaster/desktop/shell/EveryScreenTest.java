@@ -56,6 +56,8 @@ class EveryScreenTest extends WindowTest {
     private static final int STOPS_MAX = 500;
 
     private static final List<Place> PLACES = List.of(
+            Place.Overview.ALL,
+            new Place.Follow("4711"),
             new Place.Cluster(),
             new Place.Drills(),
             new Place.Stations(),

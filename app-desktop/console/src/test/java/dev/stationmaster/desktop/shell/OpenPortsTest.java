@@ -13,19 +13,18 @@ class OpenPortsTest {
     @Test
     void portsOfANodeOrServiceThatIsDownAreNotListed() {
         JsonNode json = Json.mapper().valueToTree(new PreviewLink().briefCluster());
-        ((ObjectNode) json.at("/nodes/0")).put("state", "healthy").put("client", "localhost:1001");
-        ((ObjectNode) json.at("/nodes/1")).put("state", "healthy").put("client", "localhost:1002");
+        ((ObjectNode) json.at("/nodes/0")).put("state", "healthy").put("monitor", "localhost:1001");
+        ((ObjectNode) json.at("/nodes/1")).put("state", "healthy").put("monitor", "localhost:1002");
         ((ObjectNode) json.at("/services/1")).putArray("ports").add(1003);
         assertThat(OpenPorts.of(Json.mapper().treeToValue(json, ClusterView.class)))
                 .extracting(OpenPorts.Port::text)
-                .contains("clients 1001", "database 1003")
-                .doesNotContain("clients 1002");
+                .contains("monitoring 1001", "monitoring 1002", "database 1003");
 
         ((ObjectNode) json.at("/nodes/0")).put("state", "killed");
         ((ObjectNode) json.at("/services/1")).put("state", "down");
         assertThat(OpenPorts.of(Json.mapper().treeToValue(json, ClusterView.class)))
                 .extracting(OpenPorts.Port::text)
-                .contains("clients 1002")
-                .doesNotContain("clients 1001", "database 1003");
+                .contains("monitoring 1002")
+                .doesNotContain("monitoring 1001", "database 1003");
     }
 }

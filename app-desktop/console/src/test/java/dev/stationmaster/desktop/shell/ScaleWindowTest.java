@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
+import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.gateway.contract.ScaleChange;
 import java.time.Duration;
@@ -20,6 +21,7 @@ class ScaleWindowTest extends WindowTest {
     @Start
     void start(Stage stage) {
         open(stage);
+        rooms.desk().navigator().go(new Place.Cluster());
     }
 
     @Test

@@ -119,7 +119,8 @@ public class TruncatedTextTest {
             case "topic" -> PreviewTopics.CLIMATE;
             case "retained" -> false;
             case "atMillis" -> 0L;
-            case "where", "filter", "vhost" -> "";
+            case "text" -> "4711";
+            case "focus", "where", "filter", "vhost" -> "";
             default -> throw new AssertionError("Add an example for " + part + " of " + place);
         };
     }

@@ -16,6 +16,8 @@ import dev.stationmaster.testing.TestRun;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -32,6 +34,8 @@ import org.testfx.api.FxToolkit;
 class LookTest {
     private static final List<Place> PLACES = List.of(
             new Place.FirstRun(),
+            Place.Overview.ALL,
+            new Place.Follow("4711"),
             new Place.Cluster(),
             new Place.Stations(),
             new Place.Station("orders"),
@@ -145,21 +149,29 @@ class LookTest {
     @EnumSource(Tone.class)
     void textIsReadableOnEveryGround(Tone tone) {
         Palette palette = Palette.of(tone);
-        for (String ground : List.of("background", "surface", "raised", "sunken")) {
-            assertThat(contrast(palette, "text", ground))
-                    .as("text on " + ground)
-                    .isGreaterThan(4.5);
-            assertThat(contrast(palette, "muted", ground))
-                    .as("muted on " + ground)
-                    .isGreaterThan(4.5);
+        List<String> grounds = List.of(
+                "background",
+                "surface",
+                "raised",
+                "sunken",
+                "hover",
+                "accent-ground",
+                "ok-ground",
+                "warn-ground",
+                "bad-ground");
+        List<String> texts = Stream.concat(
+                        Stream.of("text", "muted", "faint", "accent", "accent-hover", "ok", "warn", "bad"),
+                        IntStream.range(0, 5).mapToObj(Palette::groupToken))
+                .toList();
+        for (String ground : grounds) {
+            for (String text : texts) {
+                assertThat(contrast(palette, text, ground))
+                        .as("%s on %s", text, ground)
+                        .isGreaterThanOrEqualTo(4.5);
+            }
         }
-        assertThat(contrast(palette, "on-accent", "accent")).isGreaterThan(4.5);
-        for (String state : List.of("ok", "warn", "bad")) {
-            assertThat(contrast(palette, state, state + "-ground")).as(state).isGreaterThan(4.0);
-            assertThat(contrast(palette, state, "surface")).as(state).isGreaterThan(3.0);
-        }
-        for (int group = 0; group < 5; group++) {
-            assertThat(contrast(palette, Palette.groupToken(group), "surface")).isGreaterThan(3.0);
+        for (String button : List.of("accent", "accent-hover", "bad")) {
+            assertThat(contrast(palette, "on-accent", button)).as(button).isGreaterThanOrEqualTo(4.5);
         }
     }
 

@@ -51,6 +51,7 @@ class AttentionTest {
             cluster = started;
             console = opened;
             console.act(() -> console.desk().session().setDataDirectory(Optional.of(cluster.data())));
+            console.act(() -> console.desk().navigator().go(new Place.Cluster()));
             awaitTexts("#attention", "No problems");
 
             seed(folder);

@@ -128,6 +128,7 @@ class ConsoleProcessTest {
         String job = "Resend dead letters from payments";
         try (ObservedConsole killed = new ObservedConsole(home, "--data", data.toString())) {
             killed.awaitOutput("· 1 node");
+            killed.press("nav-cluster");
             killed.press("nav-activity");
             killed.awaitOutput(job);
         } finally {

@@ -172,7 +172,7 @@ class OneClickTest {
 
     /// `CommandsTest` runs the other snippets.
     private void aClientIsAwaited(FxRobot robot) throws Exception {
-        robot.clickOn("#nav-connect");
+        robot.clickOn("#nav-clients");
         seen(robot, "#connect-arrival", 60);
         assertThat(texts(robot)).contains("Waiting for your client…");
         ConsoleLink link = rooms.desk().session().link();

@@ -22,7 +22,6 @@ import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.AttentionView.Expected;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -127,13 +126,7 @@ public final class AttentionCard implements ClusterPageExtension {
             if (isFolded && next.containsKey(List.of(item.kind()))) {
                 continue;
             }
-            Object key = List.of(
-                    item.kind(),
-                    item.severity(),
-                    item.station(),
-                    item.group(),
-                    item.schema(),
-                    AttentionView.Dismissal.of(item));
+            Object key = key(item);
             // Items of a kind that this release does not know may differ only in their text.
             row(next.containsKey(key) ? List.of(key, i) : key, next, () -> itemRow(item))
                     .show(AttentionText.title(item), AttentionText.detail(item, clock.millis()));
@@ -170,39 +163,34 @@ public final class AttentionCard implements ClusterPageExtension {
         row(areMarksShown, next, () -> new AttentionRow("attention-marks", AttentionView.INFO, List.of(toggle)))
                 .show(t("attention.expected", marks.size()), "");
         for (Expected mark : areMarksShown ? marks : List.<Expected>of()) {
-            Remedy remove = new Remedy(
-                    "remove",
-                    t("attention.expected.remove"),
-                    () -> setExpected(mark, false, "attention.expected.removed"));
+            Remedy remove = new Remedy("remove", t("attention.expected.remove"), () -> removeMark(mark));
             row(mark, next, () -> new AttentionRow("attention-mark", AttentionView.INFO, List.of(remove)))
                     .show(AttentionText.mark(mark), "");
         }
     }
 
-    private void setExpected(Expected mark, boolean isExpected, String doneKey) {
-        model.setExpected(mark, isExpected, () -> desk.notices().done(t(doneKey)), desk.notices()::failed);
+    private void removeMark(Expected mark) {
+        model.setExpected(
+                mark, false, () -> desk.notices().done(t("attention.expected.removed")), desk.notices()::failed);
     }
 
     private AttentionRow row(Object key, Map<Object, AttentionRow> next, Supplier<AttentionRow> create) {
         return next.computeIfAbsent(key, _ -> rowsByKey.containsKey(key) ? rowsByKey.get(key) : create.get());
     }
 
+    /// What identifies a problem while its figures change.
+    static Object key(Item item) {
+        return List.of(
+                item.kind(),
+                item.severity(),
+                item.station(),
+                item.group(),
+                item.schema(),
+                AttentionView.Dismissal.of(item));
+    }
+
     private AttentionRow itemRow(Item item) {
-        List<Remedy> offered = new ArrayList<>(remedies.of(item));
-        if (item.dismissible()) {
-            offered.add(new Remedy(
-                    "dismiss",
-                    t("attention.dismiss"),
-                    () -> model.dismiss(
-                            item, () -> desk.notices().done(t("attention.dismissed")), desk.notices()::failed)));
-        }
-        if (item.details().expectable()) {
-            offered.add(new Remedy(
-                    "expect",
-                    t("attention.expect"),
-                    () -> setExpected(Expected.of(item), true, "attention.expect.done")));
-        }
-        return new AttentionRow("attention-" + item.kind(), item.severity(), offered);
+        return new AttentionRow("attention-" + item.kind(), item.severity(), remedies.withDismissal(item, model));
     }
 
     private Remedy unfold(String kind) {

@@ -35,13 +35,19 @@ final class AttentionRow extends HBox {
         texts.setAlignment(Pos.CENTER_LEFT);
         texts.setMinWidth(0);
         HBox.setHgrow(texts, Priority.ALWAYS);
-        buttons = remedies.stream()
+        buttons = buttons(id, remedies);
+        getChildren().addAll(icon(severity), texts);
+        getChildren().addAll(buttons.reversed());
+    }
+
+    /// A button for the first remedy, and links for the others.
+    static List<Button> buttons(String id, List<Remedy> remedies) {
+        List<Button> buttons = remedies.stream()
                 .map(remedy -> Labels.button(id + "-" + remedy.id(), remedy.label(), remedy.run()))
                 .toList();
         buttons.forEach(button -> button.setMinWidth(USE_PREF_SIZE));
         buttons.stream().skip(1).forEach(button -> button.getStyleClass().add("link"));
-        getChildren().addAll(icon(severity), texts);
-        getChildren().addAll(buttons.reversed());
+        return buttons;
     }
 
     void show(String titleText, String detailText) {
@@ -55,7 +61,7 @@ final class AttentionRow extends HBox {
         pseudoClassStateChanged(LAST, isLast);
     }
 
-    private static Icon icon(String severity) {
+    static Icon icon(String severity) {
         return switch (severity) {
             case AttentionView.CRITICAL -> new Icon(Glyph.CROSS, 12, "tone-bad");
             case AttentionView.INFO -> new Icon(Glyph.RING, 12, "tone-muted");

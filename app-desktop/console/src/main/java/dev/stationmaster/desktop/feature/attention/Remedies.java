@@ -7,7 +7,9 @@ import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.i18n.ExchangeText;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.shell.AttentionModel;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.shell.Notices;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
 import java.util.ArrayList;
@@ -80,6 +82,29 @@ public final class Remedies {
             }
         }
         return remedies;
+    }
+
+    /// The same, followed by the ways in which the user may take the problem off the list.
+    List<Remedy> withDismissal(Item item, AttentionModel model) {
+        List<Remedy> offered = new ArrayList<>(of(item));
+        Notices notices = desk.notices();
+        if (item.dismissible()) {
+            offered.add(new Remedy(
+                    "dismiss",
+                    t("attention.dismiss"),
+                    () -> model.dismiss(item, () -> notices.done(t("attention.dismissed")), notices::failed)));
+        }
+        if (item.details().expectable()) {
+            offered.add(new Remedy(
+                    "expect",
+                    t("attention.expect"),
+                    () -> model.setExpected(
+                            AttentionView.Expected.of(item),
+                            true,
+                            () -> notices.done(t("attention.expect.done")),
+                            notices::failed)));
+        }
+        return offered;
     }
 
     /// Leads to the screen with all problems of a kind.

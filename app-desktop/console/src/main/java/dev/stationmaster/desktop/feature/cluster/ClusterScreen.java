@@ -15,7 +15,6 @@ import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.control.WrappedColumn;
-import dev.stationmaster.desktop.feature.cluster.FirstStepsModel.Step;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink.NodeAction;
@@ -24,10 +23,8 @@ import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.ClusterPageExtension;
 import dev.stationmaster.desktop.shell.Desk;
-import dev.stationmaster.desktop.shell.OpenPorts;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.desktop.shell.ShellModel;
-import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.EventView;
 import java.time.Clock;
@@ -106,18 +103,7 @@ public final class ClusterScreen implements Screen {
         this.extensions = extensions;
         toolbar = new ClusterToolbar(desk, upgrade, beginning.sample(), stopCluster, newStation, extensions);
         head.actions(toolbar.buttons());
-        steps = new FirstSteps(
-                life,
-                beginning.steps(),
-                Map.of(
-                        Step.SEND,
-                        beginning.sendFirst(),
-                        Step.RECEIVE,
-                        () -> desk.navigator().go(new Place.Connect()),
-                        Step.FAIL,
-                        beginning.sample()::start,
-                        Step.KILL,
-                        this::killOne));
+        steps = FirstSteps.create(desk, life, beginning, this::killOne);
         grid = new PartitionGrid(life, station -> desk.navigator().go(new Place.Station(station)));
         VBox content = new VBox(12, banner, nodes(), lower());
         if (desk.session().local() && desk.actions().isOpen(Action.SAMPLE_START)) {
@@ -241,12 +227,8 @@ public final class ClusterScreen implements Screen {
         steps.show(all);
         line.show(view.nodes(), current, model.busy(), clock.millis());
         placeServices();
-        List<String> doors = view.nodes().stream()
-                .filter(NodeCard::serves)
-                .map(node -> node.websocket() + " " + node.monitor() + " " + node.protocols())
-                .limit(1)
-                .toList();
-        servicesDrawing.of(List.of(view.services(), doors, current), () -> services(view, current));
+
+        servicesDrawing.of(List.of(view.services(), current), () -> services(view, current));
     }
 
     private static @Nullable Icon mark(EventView event) {
@@ -308,37 +290,25 @@ public final class ClusterScreen implements Screen {
     }
 
     private void services(ClusterView view, boolean current) {
-        String serving = current ? "healthy" : "unknown";
+
         services.getChildren().setAll(Labels.text(t("cluster.services"), "caption"));
         for (ClusterView.Service service : view.services()) {
-            service(service.name(), current ? service.state() : "unknown", ports(service));
+            service(service.name(), current ? service.state() : "unknown");
         }
-        view.nodes().stream().filter(NodeCard::serves).findFirst().ifPresent(node -> {
-            if (!node.websocket().isEmpty()) {
-                service(t("cluster.websocket"), serving, port(node.websocket()));
-            }
-            if (!node.protocols().served().isEmpty()) {
-                service(
-                        node.protocols().served().stream()
-                                .map(ClientProtocol::title)
-                                .collect(Collectors.joining(" · ")),
-                        serving,
-                        node.protocols().all().stream().map(ClusterScreen::port).collect(Collectors.joining(" · ")));
-            }
-            if (!node.monitor().isEmpty()) {
-                service(t("cluster.monitoring"), serving, port(node.monitor()));
-            }
-        });
+        services.getChildren()
+                .add(Labels.button(
+                        "act-connect",
+                        t("cluster.ports"),
+                        () -> desk.navigator().go(new Place.Connect()),
+                        "link"));
     }
 
-    private void service(String name, String state, String line) {
+    private void service(String name, String state) {
         String tone = state.equals("healthy") ? "ok" : state.equals("down") ? "bad" : "warn";
         Icon icon = new Icon(tone.equals("ok") ? Glyph.DOT : Glyph.TRIANGLE, 12, "tone-" + tone);
-        HBox first = Labels.row(8, icon, Labels.text(name, "strong"));
-        VBox both = new VBox(0, first);
-        line.lines().forEach(one -> both.getChildren().add(Labels.text(one, "key-value", "service-line")));
-        both.setAccessibleText(name + ", " + state + ", " + line);
-        services.getChildren().add(both);
+        HBox row = Labels.row(8, icon, Labels.text(name, "strong"));
+        row.setAccessibleText(name + ", " + state);
+        services.getChildren().add(row);
     }
 
     private void act(int node, NodeAction action) {
@@ -369,17 +339,5 @@ public final class ClusterScreen implements Screen {
         Deed deed = Deed.of(known, List.of(String.valueOf(node)), () -> model.act(node, action))
                 .saying(consequence);
         return action == NodeAction.REPLACE ? deed.previewing(link -> List.of(link.previewReplacement(node))) : deed;
-    }
-
-    /// A single port needs no name besides that of its service.
-    private static String ports(ClusterView.Service service) {
-        List<OpenPorts.Port> ports = OpenPorts.of(service);
-        return ports.size() == 1
-                ? ports.getFirst().number()
-                : ports.stream().map(OpenPorts.Port::text).collect(Collectors.joining("\n"));
-    }
-
-    private static String port(String address) {
-        return address.substring(address.lastIndexOf(':') + 1);
     }
 }

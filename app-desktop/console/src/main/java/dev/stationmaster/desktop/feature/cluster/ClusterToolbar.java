@@ -13,7 +13,6 @@ import dev.stationmaster.desktop.shell.ClusterPageExtension;
 import dev.stationmaster.desktop.shell.Desk;
 import java.util.List;
 import java.util.stream.Stream;
-import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -47,27 +46,20 @@ final class ClusterToolbar {
         restart = Deed.of(Action.CLUSTER_RESTART, List.of(), () -> upgrade.restartCluster(desk.notices()::failed))
                 .saying(Action.CLUSTER_RESTART.text(".text"));
         create = Deed.of(Action.STATION_CREATE, List.of("new-station"), newStation);
-        sample = Deed.of(Action.SAMPLE_START, List.of(), sampleModel::start)
-                .unless(desk.session().local() ? "" : t("sample.elsewhere"));
+        sample = GettingStarted.sampleCommand(desk, sampleModel);
     }
 
     Node[] buttons() {
-        Button startSample = desk.actions().button(sample);
-        if (desk.actions().isOpen(Action.SAMPLE_START)) {
-            showWhile(startSample, sampleModel.runningProperty().not());
-        }
-        Button stopSample = Labels.button("act-sample-stop", t("sample.stop"), sampleModel::stop);
-        showWhile(stopSample, sampleModel.runningProperty());
+        List<Node> sampleButtons = GettingStarted.sampleButtons(desk, sampleModel);
         Button stopButton = desk.actions().button(stop);
         stopButton.setGraphic(new Icon(Glyph.STOP, 11));
         MenuButton manage = desk.actions().menuButton("cluster-manage", t("cluster.manage"), this::menuCommands);
-        Button drills = Labels.button("cluster-drills", t("cluster.drills"), this::openDrills);
+
         return new Node[] {
-            startSample,
-            stopSample,
+            sampleButtons.getFirst(),
+            sampleButtons.getLast(),
             stopButton,
             desk.actions().leadingTo(Action.CLUSTER_RESTART, manage),
-            desk.actions().leadingTo(Action.DRILL, drills),
             desk.actions().button(create, "main")
         };
     }
@@ -102,10 +94,5 @@ final class ClusterToolbar {
 
     private void openDrills() {
         desk.navigator().go(new Place.Drills());
-    }
-
-    private static void showWhile(Button button, ObservableValue<Boolean> condition) {
-        button.visibleProperty().bind(condition);
-        button.managedProperty().bind(condition);
     }
 }

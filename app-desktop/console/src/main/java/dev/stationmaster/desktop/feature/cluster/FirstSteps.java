@@ -9,6 +9,8 @@ import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.feature.cluster.FirstStepsModel.Step;
 import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.shell.Desk;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,7 +38,7 @@ final class FirstSteps {
     private int nodes;
 
     /// @param helps what the button of each step does
-    FirstSteps(Lifetime life, FirstStepsModel model, Map<Step, Runnable> helps) {
+    private FirstSteps(Lifetime life, FirstStepsModel model, Map<Step, Runnable> helps) {
         this.model = model;
         this.helps = helps;
         card = Card.titled(
@@ -47,6 +49,21 @@ final class FirstSteps {
         card.visibleProperty().bind(model.hiddenProperty().not());
         card.managedProperty().bind(card.visibleProperty());
         life.onChange(model.done(), this::draw);
+    }
+
+    static FirstSteps create(Desk desk, Lifetime life, ClusterScreen.Beginning beginning, Runnable killNode) {
+        return new FirstSteps(
+                life,
+                beginning.steps(),
+                Map.of(
+                        Step.SEND,
+                        beginning.sendFirst(),
+                        Step.RECEIVE,
+                        () -> desk.navigator().go(new Place.Connect()),
+                        Step.FAIL,
+                        beginning.sample()::start,
+                        Step.KILL,
+                        killNode));
     }
 
     Region node() {

@@ -114,8 +114,8 @@ final class NodeCard extends VBox {
         boolean serves = serves(node);
         String tone = current ? tone(node) : "faint";
         name.setText(t("cluster.node", node.id()));
-        star.setVisible(node.metaLeader());
-        star.setManaged(node.metaLeader());
+        star.setVisible(node.metaLeader() && clusterSize > 1);
+        star.setManaged(star.isVisible());
         String words = current ? words(node, nowMillis) : t("cluster.state.unknown");
         stateDrawing.of(List.of(tone, words), () -> {
             getStyleClass().removeAll("node-ok", "node-warn", "node-bad", "node-faint");

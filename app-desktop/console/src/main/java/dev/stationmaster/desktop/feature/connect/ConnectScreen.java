@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.connect;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Card;
+import dev.stationmaster.desktop.control.Drawing;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
@@ -17,6 +18,7 @@ import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.ClusterEvent;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.shell.OpenPorts;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.gateway.contract.ConnectView;
@@ -49,6 +51,8 @@ public final class ConnectScreen implements Screen {
     private final Desk desk;
     private final ConnectModel model;
     private final VBox addresses = new VBox();
+    private final VBox otherPorts = new VBox();
+    private final Drawing otherPortsDrawing = new Drawing();
     private final StackPane body = new StackPane();
     private final Card snippets = new Card();
     private final ToggleButton reveal = new ToggleButton(t("connect.reveal"));
@@ -68,7 +72,7 @@ public final class ConnectScreen implements Screen {
         reveal.setId("reveal-password");
         reveal.getStyleClass().add("quiet-toggle");
         Card where = Card.titled(t("connect.where"));
-        PlainScroll scroll = new PlainScroll(addresses);
+        PlainScroll scroll = new PlainScroll(new VBox(addresses, otherPorts));
         VBox.setVgrow(scroll, Priority.ALWAYS);
         where.getChildren().add(scroll);
         where.setMinWidth(Region.USE_PREF_SIZE);
@@ -142,7 +146,7 @@ public final class ConnectScreen implements Screen {
         address(t("connect.rest"), view.restUrl());
         address(t("connect.api"), scheme + view.host() + ":" + view.apiPort())
                 .getChildren()
-                .add(desk.actions().button(desk.actions().open(new Place.Cluster()), "quiet"));
+                .add(desk.actions().button(desk.actions().open(Place.Overview.ALL), "quiet"));
         address(t("connect.exporter"), scheme + view.host() + ":" + view.exporterPort() + "/metrics");
         address(t("connect.user"), view.user());
         int selected = tabs.selected();
@@ -164,12 +168,29 @@ public final class ConnectScreen implements Screen {
         snippets.getChildren().setAll(tabs, body, foot);
     }
 
+    /// Lists the ports that clients do not use below the addresses.
+    public void showOtherPorts(List<OpenPorts.Port> ports) {
+        otherPortsDrawing.of(
+                ports,
+                () -> otherPorts
+                        .getChildren()
+                        .setAll(ports.stream()
+                                .map(port -> row(port.name(), port.number()))
+                                .toList()));
+    }
+
     private HBox address(String name, String value) {
+        HBox row = row(name, value);
+        addresses.getChildren().add(row);
+        return row;
+    }
+
+    private HBox row(String name, String value) {
         Label key = Labels.text(name, "key-value");
         key.setMinWidth(86);
         HBox row = Labels.row(8, key, Labels.text(value, "mono"), Labels.spring(), copy(value));
         row.getStyleClass().add("cause-row");
-        addresses.getChildren().add(row);
+
         return row;
     }
 

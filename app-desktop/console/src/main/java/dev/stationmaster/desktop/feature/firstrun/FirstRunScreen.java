@@ -281,26 +281,24 @@ public final class FirstRunScreen implements Screen {
             return;
         }
         for (PortCheck check : model.checks()) {
-            boolean fine = check.finding() == PortCheck.Finding.FREE;
-            if (fine && check.node() > 1) {
-                continue;
+            if (check.finding() != PortCheck.Finding.FREE) {
+                String words = check.isOptional() ? t("first.port.optional", words(check)) : words(check);
+                Label chip = Labels.text(
+                        check.service() + " " + check.port() + " – " + words,
+                        "port-chip",
+                        check.isOptional() ? "port-optional" : "port-taken");
+                chip.setGraphic(icon(check));
+                ports.getChildren().add(chip);
             }
-            Label chip = Labels.text(check.service() + " " + check.port(), "port-chip");
-            chip.setGraphic(icon(check));
-            String words = check.isOptional() ? t("first.port.optional", words(check)) : words(check);
-            chip.setAccessibleText(check.service() + ": " + words);
-            if (!fine) {
-                chip.getStyleClass().add(check.isOptional() ? "port-optional" : "port-taken");
-                chip.setText(check.service() + " " + check.port() + " – " + words);
-            }
-            ports.getChildren().add(chip);
+        }
+        if (ports.getChildren().isEmpty() && !model.checks().isEmpty()) {
+            Label free = Labels.text("", "key-value");
+            finding(free, true, t("first.ports.free"));
+            ports.getChildren().add(free);
         }
     }
 
     private static Icon icon(PortCheck check) {
-        if (check.finding() == PortCheck.Finding.FREE) {
-            return new Icon(Glyph.CHECK, 11, "tone-ok");
-        }
         return check.isOptional() ? new Icon(Glyph.TRIANGLE, 11, "tone-warn") : new Icon(Glyph.CROSS, 11, "tone-bad");
     }
 
@@ -344,7 +342,7 @@ public final class FirstRunScreen implements Screen {
         Button send = Labels.button("act-first-send", t("station.send"), () -> send(body.getText()), "main", "big");
         send.setDefaultButton(true);
         Button look = Labels.button(
-                "act-first-cluster", t("first.look"), () -> desk.navigator().go(new Place.Cluster()), "big");
+                "act-first-cluster", t("first.look"), () -> desk.navigator().go(Place.Overview.ALL), "big");
         Button connect = Labels.button(
                 "act-first-connect", t("first.connect"), () -> desk.navigator().go(new Place.Connect()), "link");
         card.getChildren()

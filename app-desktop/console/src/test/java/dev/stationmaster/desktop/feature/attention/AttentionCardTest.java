@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.LongNames;
 import dev.stationmaster.desktop.preview.PreviewAttention;
 import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.desktop.shell.Keyboard;
 import dev.stationmaster.desktop.shell.OffscreenConsole;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.shots.TextAudit;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -147,14 +149,32 @@ class AttentionCardTest {
     }
 
     @Test
-    void problemsAndNamedPortsFitANarrowWindow() throws Exception {
-        console.act(() -> console.shell().resize(1920, 1000));
-        assertThat(texts("#status-ports"))
-                .startsWith("clients", "6666", "dashboard", "9000", "REST", "4444", "MQTT", "1883")
-                .endsWith("metrics", "7777", "database", "5432");
+    void theOverviewShowsTheWorstProblemOnOneLineAndOpensTheRest() throws Exception {
+        console.act(() -> console.desk().navigator().go(Place.Overview.ALL));
+        assertThat(texts("#attention-banner")).contains("7 more", "Keep longer…");
+        assertThat(console.<Node>find("#attention-banner").getLayoutBounds().getHeight())
+                .isLessThanOrEqualTo(44);
 
+        press("all");
+        assertThat(texts(".dialog")).contains("2 more groups are stuck", "Dismiss");
+        press("more-stuck-group-groups");
+        assertThat(console.desk().dialogs().open()).isFalse();
+    }
+
+    @Test
+    void theOverviewHasNoBannerOnlyIfAllIsKnownToBeFine() throws Exception {
+        link.attention = () -> PreviewAttention.NONE;
+        console.act(() -> console.desk().navigator().go(Place.Overview.ALL));
+        assertThat(console.<Node>find("#attention-banner").isManaged()).isFalse();
+
+        link.attention = () -> new AttentionView(List.of(), Map.of(), List.of("dead-letters"));
+        new Keyboard(console).press(KeyCode.F5);
+        assertThat(texts("#attention-banner")).contains("Could not fully check: dead letters.");
+    }
+
+    @Test
+    void problemsFitANarrowWindow() throws Exception {
         console.act(() -> console.shell().resize(960, 470));
-        assertThat(texts("#status-ports")).startsWith("clients", "6666").endsWith("all ports");
         for (String selector : List.of("#attention", ".status-bar")) {
             Node part = console.find(selector);
             assertThat(Camera.onFx(() -> TextAudit.faults(console.shell(), part)))

@@ -181,7 +181,7 @@ class BucketScreensTest {
     private void go(Place place) throws Exception {
         console.act(() -> {
             console.desk().navigator().go(place);
-            console.shell().lookup("#nav-buckets").requestFocus();
+            console.shell().lookup("#nav-stations").requestFocus();
         });
     }
 

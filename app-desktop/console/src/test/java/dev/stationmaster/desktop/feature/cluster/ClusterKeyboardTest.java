@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.WindowTest;
 import dev.stationmaster.gateway.contract.ClusterView.Placement;
 import java.time.Duration;
@@ -18,6 +19,7 @@ class ClusterKeyboardTest extends WindowTest {
     void start(Stage stage) {
         link.wounded = true;
         open(stage);
+        rooms.desk().navigator().go(new Place.Cluster());
     }
 
     @Test

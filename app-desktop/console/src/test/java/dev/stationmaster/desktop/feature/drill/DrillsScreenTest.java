@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.drill.DrillPlan;
 import dev.stationmaster.desktop.drill.DrillReport;
 import dev.stationmaster.desktop.drill.DrillRunner;
 import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.PreviewDrills;
 import dev.stationmaster.desktop.shell.WindowTest;
 import java.nio.file.Path;
@@ -26,13 +27,14 @@ class DrillsScreenTest extends WindowTest {
     @Start
     void start(Stage stage) {
         open(stage);
+        rooms.desk().navigator().go(new Place.Cluster());
     }
 
     @Test
     void aReportIsReadAndADrillIsChosenByKeyboard(FxRobot robot, @TempDir Path data) throws Exception {
         rooms.desk().session().setDataDirectory(PreviewDrills.dataDirectory(data));
-        seen(robot, "#cluster-drills");
-        tabTo(robot, "#cluster-drills");
+        seen(robot, "#nav-drills");
+        tabTo(robot, "#nav-drills");
         robot.type(KeyCode.SPACE);
         filled(robot, "#drill-history");
         assertThat(robot.lookup("#drill-headline").queryLabeled().getText()).isEqualTo("Acks paused for 640 ms");
