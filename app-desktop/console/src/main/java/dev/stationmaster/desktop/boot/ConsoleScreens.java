@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.drill.LocalDrills;
 import dev.stationmaster.desktop.feature.activity.ActivityModel;
 import dev.stationmaster.desktop.feature.activity.ActivityScreen;
+import dev.stationmaster.desktop.feature.attention.AttentionBanner;
 import dev.stationmaster.desktop.feature.attention.AttentionCard;
 import dev.stationmaster.desktop.feature.attention.Remedies;
 import dev.stationmaster.desktop.feature.backup.BackupCommands;
@@ -15,6 +16,7 @@ import dev.stationmaster.desktop.feature.cluster.ClusterModel;
 import dev.stationmaster.desktop.feature.cluster.ClusterScreen;
 import dev.stationmaster.desktop.feature.cluster.EventsModel;
 import dev.stationmaster.desktop.feature.cluster.FirstStepsModel;
+import dev.stationmaster.desktop.feature.cluster.GettingStarted;
 import dev.stationmaster.desktop.feature.cluster.SampleModel;
 import dev.stationmaster.desktop.feature.cluster.UpgradeModel;
 import dev.stationmaster.desktop.feature.connect.ConnectModel;
@@ -48,6 +50,7 @@ import dev.stationmaster.desktop.feature.notify.NotifyModel;
 import dev.stationmaster.desktop.feature.order.JourneyModel;
 import dev.stationmaster.desktop.feature.order.JourneyScreen;
 import dev.stationmaster.desktop.feature.order.OrderScreens;
+import dev.stationmaster.desktop.feature.overview.OverviewScreen;
 import dev.stationmaster.desktop.feature.scale.ScaleControls;
 import dev.stationmaster.desktop.feature.scale.ScaleModel;
 import dev.stationmaster.desktop.feature.schemas.SchemasModel;
@@ -66,6 +69,7 @@ import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.link.LocalTroubleshooting;
 import dev.stationmaster.desktop.link.TroubleshootingLink;
 import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.map.LayoutMemory;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.AttentionModel;
 import dev.stationmaster.desktop.shell.ClusterPageExtension;
@@ -79,6 +83,7 @@ import dev.stationmaster.desktop.shell.ShellView;
 import dev.stationmaster.desktop.system.LoginItem;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.traffic.SampleTraffic;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView.Outcome;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -104,6 +109,7 @@ final class ConsoleScreens {
     private final ClusterScreen.Beginning beginning;
     private final UpgradeModel upgrade;
     private final DrillsModel drills;
+    private final LayoutMemory mapLayout = new LayoutMemory();
     private final ShellView shell;
     private Optional<LoginItem> loginItem = Optional.empty();
 
@@ -169,7 +175,8 @@ final class ConsoleScreens {
         shellModel.needsWhole(place instanceof Place.Cluster);
         return switch (place) {
             case Place.FirstRun() -> new FirstRunScreen(desk, life, firstRun.get(), stationScreens::showSent);
-            case Place.Cluster _, Place.Overview _, Place.Follow _ -> cluster(life);
+            case Place.Overview overview -> overview(overview, life);
+            case Place.Cluster _, Place.Follow _ -> cluster(life);
             case Place.Drills() -> new DrillsScreen(desk, life, drills);
             case Place.Stations() -> new StationsScreen(desk, life, stations, stationDeeds, this::nodes);
             case Place.Station station -> stationScreens.overview(station, life);
@@ -246,6 +253,31 @@ final class ConsoleScreens {
                         clock);
             case Place.Settings() -> new SettingsScreen(desk, life, notifying(), loginItem);
         };
+    }
+
+    private Screen overview(Place.Overview place, Lifetime life) {
+        OverviewScreen.Parts parts = new OverviewScreen.Parts(
+                attentionBanner(life),
+                GettingStarted.sampleButtons(desk, beginning.sample()),
+                GettingStarted.steps(desk, life, beginning, shellModel),
+                List.of(attention),
+                () -> List.of(GettingStarted.sampleCommand(desk, beginning.sample())));
+        return new OverviewScreen(desk, life, place, clock, mapLayout, parts);
+    }
+
+    private AttentionBanner attentionBanner(Lifetime life) {
+        ScaleModel scale = new ScaleModel(desk.session()::link, desk.runner(), clock);
+        // Only the remedy for single replicas needs it.
+        life.follow(
+                attention.stateProperty(),
+                _ -> attention
+                        .current()
+                        .filter(view -> view.items().stream()
+                                .anyMatch(item -> item.kind().equals(AttentionView.SINGLE_REPLICA)))
+                        .ifPresent(_ -> scale.refresh()));
+        Remedies remedies =
+                new Remedies(desk, stationDeeds::keepLonger, new ScaleControls(desk, life, scale)::raiseReplicas);
+        return new AttentionBanner(desk, life, attention, remedies, clock);
     }
 
     private Screen cluster(Lifetime life) {

@@ -12,6 +12,7 @@ import dev.stationmaster.testing.IntegrationTest;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -63,12 +64,13 @@ class NavigationTest {
     @Test
     void aScreenAppearsOnceItIsUsed() throws Exception {
         keyboard.activate("nav-stations");
-        assertThat(sidebar()).containsSequence("Stations", "Topics", "Exchanges", "Buckets", "More", "Groups");
+        assertThat(sidebar()).containsSequence("Stations", "Exchanges", "Buckets", "More", "Groups");
         hasSchemas = true;
+        link.sessions.clientIds = Map.of("mqtt-pump", "pump");
         for (int tick = 0; tick < 5; tick++) {
             console.act(console.shell()::tick);
         }
-        assertThat(sidebar()).containsSequence("Buckets", "Schemas", "Groups");
+        assertThat(sidebar()).containsSequence("Topics", "Exchanges", "Buckets", "Schemas", "Groups");
     }
 
     @Test

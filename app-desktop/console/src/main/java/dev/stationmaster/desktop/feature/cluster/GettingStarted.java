@@ -35,7 +35,11 @@ public final class GettingStarted {
     public static Node steps(Desk desk, Lifetime life, ClusterScreen.Beginning beginning, ShellModel cluster) {
         Button connect = Labels.button(
                 "act-connect", t("first.connect"), () -> desk.navigator().go(new Place.Connect()));
-        VBox box = new VBox(connect);
+        VBox box = new VBox(
+                14,
+                Labels.text(t("steps.empty"), "dialog-title"),
+                Labels.paragraph(t("steps.empty.detail"), "muted"),
+                connect);
         box.setAlignment(Pos.CENTER);
         if (desk.session().local() && desk.actions().isOpen(Action.SAMPLE_START)) {
             FirstSteps steps = FirstSteps.create(
@@ -50,7 +54,7 @@ public final class GettingStarted {
         return box;
     }
 
-    static Deed sampleCommand(Desk desk, SampleModel sample) {
+    public static Deed sampleCommand(Desk desk, SampleModel sample) {
         return Deed.of(Action.SAMPLE_START, List.of(), sample::start)
                 .unless(desk.session().local() ? "" : t("sample.elsewhere"));
     }
