@@ -4,11 +4,13 @@ import static dev.stationmaster.gateway.endpoint.RequestField.path;
 
 import dev.stationmaster.gateway.contract.DeleteMessages;
 import dev.stationmaster.gateway.contract.ExportView;
+import dev.stationmaster.gateway.contract.FollowView;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.gateway.endpoint.Parameter;
+import dev.stationmaster.gateway.endpoint.Permission;
 import dev.stationmaster.gateway.endpoint.Permission.Publish;
 import dev.stationmaster.gateway.endpoint.Permission.Read;
 import dev.stationmaster.gateway.endpoint.Permission.Write;
@@ -98,6 +100,15 @@ public final class MessageEndpoints {
             .accepts(DeleteMessages.class)
             .returns(DeleteMessages.Done.class)
             .errors(400, 404, 406);
+
+    /// A POST, because the cursor names every station that is left to search.
+    public static final ApiEndpoint<FollowView.Query, FollowView> FOLLOW = ApiEndpoint.post(
+                    "/api/console/follow", Permission.Global.AUTHENTICATED, AuditEvent.NONE)
+            .summary(
+                    "Search the payloads, headers and dead letters of all readable stations for an ID; changes nothing")
+            .accepts(FollowView.Query.class)
+            .returns(FollowView.class)
+            .errors(400);
 
     private MessageEndpoints() {}
 }

@@ -8,13 +8,14 @@ import dev.stationmaster.engine.message.MessageTopics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /// A search through fields that only a schema can read. Brokers have the version in force alone, so messages are
 /// fetched and looked through here, a piece at a time.
 record FieldSearch(PartitionReader partition, FieldReader fields, MessageFilter filter) {
     private static final int PIECE_BYTES = 256 * 1024;
 
-    private record Read(StoredMessage message, FieldReader reader) implements Candidate {
+    record Read(StoredMessage message, FieldReader reader) implements Candidate {
         @Override
         public byte[] payload() {
             return reader.searchedText(message);
@@ -48,6 +49,11 @@ record FieldSearch(PartitionReader partition, FieldReader fields, MessageFilter 
         @Override
         public long size() {
             return message.size();
+        }
+
+        @Override
+        public void forEachHeader(BiConsumer<String, String> action) {
+            message.stored().headers().forEach(header -> action.accept(header.name(), header.value()));
         }
 
         @Override

@@ -175,15 +175,21 @@ public final class MessageBrowser {
 
     private Function<BrowseRequest, BrowsePage> pieces(PartitionReader reader, String where) {
         FieldReader fields = new FieldReader(schemas, reader.station());
-        if (where.isEmpty() || !fields.isNeeded()) {
+        if (where.isEmpty()) {
             return reader::read;
         }
         MessageFilter filter = MessageFilter.parse(where, ZoneOffset.UTC);
+        FieldSearch here = new FieldSearch(reader, fields, filter);
+        if (!fields.isNeeded()) {
+            return filter.groups().isEmpty()
+                    ? request -> reader.trySearch(request).orElseGet(() -> here.read(request))
+                    : reader::read;
+        }
         if (filter.readsPayload() && !filter.groups().isEmpty()) {
             throw Refusal.invalid("A filter on station " + reader.station().name()
                     + " cannot combine disposition() with the payload, which needs a Protobuf or Avro schema");
         }
-        return filter.readsPayload() ? new FieldSearch(reader, fields, filter)::read : reader::read;
+        return filter.readsPayload() ? here::read : reader::read;
     }
 
     private static Page merge(List<Lane> lanes, boolean down, Extent extent, long endTicks) {

@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 /// Messages of a station for the console: a page of them, one whole, and one more.
 public final class MessagesQuery {
     /// Enough for a row; the whole message is a call of its own.
-    private static final int HEAD_BYTES = 4 * 1024;
+    static final int HEAD_BYTES = 4 * 1024;
 
     private static final int LIMIT_MAX = 1000;
     private static final int DEAD_MAX = 2000;
@@ -128,18 +128,19 @@ public final class MessagesQuery {
             throws InterruptedException {
         MessageBrowser.Page page = browser.page(station, 0, from, Math.clamp(limit, 1, LIMIT_MAX), HEAD_BYTES);
         List<StoredMessage> selected = page.messages().stream().filter(wanted).toList();
+        return new MessagesView(views(station, selected), page.next().orElse(null), null, page.ends());
+    }
+
+    /// The messages with their fields and dispositions.
+    List<MessagesView.Message> views(StationsReply.Station station, List<StoredMessage> selected) {
         Map<At, List<String>> dead = selected.isEmpty() ? Map.of() : dead(station.name());
         FieldReader fields = new FieldReader(schemas, station);
         Optional<StationFigures> figures = watch.look().station(station.name());
-        return new MessagesView(
-                withDispositions(
-                        figures,
-                        selected.stream()
-                                .map(message -> view(station.name(), message, fields, figures, dead))
-                                .toList()),
-                page.next().orElse(null),
-                null,
-                page.ends());
+        return withDispositions(
+                figures,
+                selected.stream()
+                        .map(message -> view(station.name(), message, fields, figures, dead))
+                        .toList());
     }
 
     /// Without this check, a misspelled group in `disposition(…)` would match no message.
@@ -174,7 +175,7 @@ public final class MessagesQuery {
         return figuresThatShow(station, figures -> !figures.groups().isEmpty());
     }
 
-    private static Set<Integer> unresponsive(Optional<StationFigures> figures) {
+    static Set<Integer> unresponsive(Optional<StationFigures> figures) {
         return figures.stream()
                 .flatMap(station -> station.partitions().stream())
                 .filter(one -> one.stream() == null)

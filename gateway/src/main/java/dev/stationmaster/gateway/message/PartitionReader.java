@@ -51,6 +51,16 @@ record PartitionReader(
         return page;
     }
 
+    /// As [#read], but empty if the leader, being of an earlier release, cannot parse the filter.
+    Optional<BrowsePage> trySearch(BrowseRequest request) {
+        BrowsePage page = Json.read(ask(BrowseRequest.SUBJECTS, request), BrowsePage.class);
+        if (page.result() == BrowsePage.Result.INVALID) {
+            return Optional.empty();
+        }
+        check(page.result(), request);
+        return Optional.of(page);
+    }
+
     /// @throws Refusal naming the partition when it cannot be read
     ScheduleList schedules(ScheduleListRequest request) {
         ScheduleList list = Json.read(ask(ScheduleListRequest.SUBJECTS, request), ScheduleList.class);

@@ -12,6 +12,7 @@ import dev.stationmaster.gateway.compat.RequestForms;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.DeleteMessages;
 import dev.stationmaster.gateway.contract.ErrorView;
+import dev.stationmaster.gateway.contract.FollowView;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.QueueNamesView;
@@ -156,6 +157,20 @@ public final class ApiClient implements AutoCloseable {
         } catch (LinkException failure) {
             if (failure.problem().code().equals("SM-ROUTE-UNKNOWN")) {
                 return QueueNamesView.NONE;
+            }
+            throw failure;
+        }
+    }
+
+    /// One page of the search for an ID in all stations.
+    public FollowView follow(FollowView.Query query) {
+        try {
+            return send(MessageEndpoints.FOLLOW.call().body(query));
+        } catch (LinkException failure) {
+            if (failure.problem().code().equals("SM-ROUTE-UNKNOWN")) {
+                throw LinkException.refused(
+                        "SM-ROUTE-UNKNOWN",
+                        "The cluster's release cannot search all stations at once; upgrade it, or search one station");
             }
             throw failure;
         }

@@ -12,6 +12,7 @@ import dev.stationmaster.gateway.contract.DeleteMessages;
 import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.contract.ExportView;
+import dev.stationmaster.gateway.contract.FollowView;
 import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
@@ -169,6 +170,8 @@ public interface ConsoleLink {
 
     StationDefaultsView stationDefaults();
 
+    StationDefaultsView setStationDefaults(StationDefaultsView.Update update);
+
     void createStation(StationRequest request);
 
     /// Changes a station, or says what that would remove.
@@ -249,6 +252,9 @@ public interface ConsoleLink {
 
     /// What became of a message.
     JourneyView journey(String station, int partition, long sequence);
+
+    /// One page of the search for an ID in all stations.
+    FollowView follow(FollowView.Query query);
 
     /// Takes back what the cluster gave this number for.
     UndoneView undo(long id);

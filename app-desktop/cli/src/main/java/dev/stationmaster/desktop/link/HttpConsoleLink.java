@@ -25,6 +25,7 @@ import dev.stationmaster.gateway.contract.DeleteMessages;
 import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.contract.ExportView;
+import dev.stationmaster.gateway.contract.FollowView;
 import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
@@ -236,6 +237,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public StationDefaultsView setStationDefaults(StationDefaultsView.Update update) {
+        return api.send(StationEndpoints.SET_DEFAULTS.call().body(update));
+    }
+
+    @Override
     public StationDefaultsView stationDefaults() {
         return api.send(StationEndpoints.DEFAULTS.call());
     }
@@ -388,6 +394,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public JourneyView journey(String station, int partition, long sequence) {
         return api.send(GroupEndpoints.GET_JOURNEY.call(station, partition, sequence));
+    }
+
+    @Override
+    public FollowView follow(FollowView.Query query) {
+        return api.follow(query);
     }
 
     @Override

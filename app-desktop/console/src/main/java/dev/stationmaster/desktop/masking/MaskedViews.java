@@ -6,6 +6,7 @@ import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.engine.contract.MqttSessionDetails;
 import dev.stationmaster.gateway.contract.BlockedKeys;
 import dev.stationmaster.gateway.contract.DeadLettersView;
+import dev.stationmaster.gateway.contract.FollowView;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.LetterComparison;
@@ -65,6 +66,13 @@ public final class MaskedViews {
             case MessagesView.Message message -> message(message);
             case SchedulesView view ->
                 new SchedulesView(view.schedules().stream().map(this::schedule).toList(), view.total(), view.missing());
+            case FollowView view ->
+                new FollowView(
+                        view.hits().stream().map(this::hit).toList(),
+                        view.next(),
+                        view.searched(),
+                        view.scope(),
+                        view.gaps());
             case JourneyView view ->
                 view.toBuilder().message(message(view.message())).build();
             case DeadLettersView view ->
@@ -109,6 +117,11 @@ public final class MaskedViews {
                 fields(message.fields()),
                 amqp(message.amqp()),
                 message.topic());
+    }
+
+    private FollowView.Hit hit(FollowView.Hit hit) {
+        return new FollowView.Hit(
+                hit.station(), message(hit.message()), hit.stored(), hit.dispositionMillis(), hit.deadLetter());
     }
 
     private MqttSessionDetails session(MqttSessionDetails details) {

@@ -60,15 +60,11 @@ record ScreenCommand(
         return Optional.ofNullable(
                 switch (action) {
                     case OPEN, NOTIFY -> null;
-                    case CLUSTER_STOP,
-                            CLUSTER_RESTART,
-                            CLUSTER_SCALE,
-                            CLUSTER_REBALANCE,
-                            SAMPLE_START,
-                            BACKUP,
-                            RESTORE -> at(action, new Place.Cluster(), Trigger.RUN);
+                    case CLUSTER_STOP, CLUSTER_RESTART, CLUSTER_SCALE, CLUSTER_REBALANCE, BACKUP, RESTORE ->
+                        at(action, new Place.Cluster(), Trigger.RUN);
                     case NODE_START, NODE_STOP, NODE_KILL, NODE_RESTART, NODE_STEP_DOWN, NODE_REPLACE ->
                         each(action, Scope.NODE, _ -> new Place.Cluster(), Trigger.RUN);
+                    case SAMPLE_START -> at(action, Place.Overview.ALL, Trigger.PRESS);
                     case DRILL -> at(action, new Place.Drills(), Trigger.RUN);
                     case DOCTOR_FIX -> at(action, LOGS, Trigger.SELECT);
                     case STATION_CREATE -> at(action, new Place.Stations(), Trigger.RUN);
@@ -121,7 +117,7 @@ record ScreenCommand(
     /// The buttons that have no [Action] of their own.
     private static Stream<ScreenCommand> buttons() {
         return Stream.of(
-                button("act-sample-stop", "sample.stop", new Place.Cluster()).needing(Action.SAMPLE_START),
+                button("act-sample-stop", "sample.stop", Place.Overview.ALL).needing(Action.SAMPLE_START),
                 button("schema-new", "schemas.new", SCHEMAS).needing(Action.SCHEMA_ACTIVATE),
                 at(Action.SCHEMA_ACTIVATE, SCHEMAS, Trigger.SELECT).as("schema-version", "schemas.version"),
                 each(Action.MESSAGE_SEND, Scope.STATION, ScreenCommand::messages, Trigger.SELECT)

@@ -25,6 +25,7 @@ import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.contract.ExportView;
+import dev.stationmaster.gateway.contract.FollowView;
 import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
@@ -92,6 +93,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -138,6 +140,7 @@ public class PreviewLink implements ConsoleLink {
 
     /// The key that every group is ordered by; `""` for none.
     public volatile String orderBy = "";
+    public volatile Function<FollowView.Query, FollowView> follow = _ -> PreviewFollow.order();
 
     public volatile Supplier<AttentionView> attention = () -> PreviewAttention.NONE;
 
@@ -531,6 +534,18 @@ public class PreviewLink implements ConsoleLink {
     }
 
     @Override
+    public StationDefaultsView setStationDefaults(StationDefaultsView.Update update) {
+        answer("set station defaults");
+        stationDefaults = new StationDefaultsView(
+                update.retentionType(),
+                update.retentionValue(),
+                stationDefaults.replicas(),
+                true,
+                stationDefaults.replicasConfigured());
+        return stationDefaults;
+    }
+
+    @Override
     public StationDefaultsView stationDefaults() {
         answer("station defaults");
         return stationDefaults;
@@ -834,6 +849,12 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public OrderView order(String station, String group, int marks, long untilMillis, String key) {
         return PreviewGroups.withKeys(order(station, group, marks, untilMillis), key, orderBy);
+    }
+
+    @Override
+    public FollowView follow(FollowView.Query query) {
+        answer("follow " + query.text());
+        return follow.apply(query);
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /// One page of messages that match a filter, on the way: each [#turn] reads a piece on the group loop, then [#sift]
 /// looks through it on another thread. The page ends after [BrowseRequest#SEARCH] too. A station's pending schedules
@@ -57,6 +58,12 @@ final class SearchRead {
         @Override
         public long size() {
             return (long) head.message().headers().length + head.payloadBytes();
+        }
+
+        @Override
+        public void forEachHeader(BiConsumer<String, String> action) {
+            HeaderBlock.headers(head.message().headers())
+                    .forEach(header -> action.accept(header.name(), header.value()));
         }
 
         @Override

@@ -18,6 +18,7 @@ import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.shell.FollowLinks;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.gateway.contract.JourneyView;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class JourneyScreen implements Screen {
     private final Label summary = Labels.paragraph("", "strong");
     private final Label scale = Labels.text("", "key-value");
     private final Button value;
+    private final FollowLinks followLinks;
     private final Button ordering;
     private final VBox root;
 
@@ -82,7 +84,9 @@ public final class JourneyScreen implements Screen {
             optional.managedProperty().bind(optional.visibleProperty());
         }
         head.beside(badge, origin);
+        followLinks = new FollowLinks(desk);
         head.actions(
+                followLinks.node(),
                 Labels.button("act-previous", t("journey.previous"), () -> step(desk, -1)),
                 Labels.button("act-next", t("journey.next"), () -> step(desk, 1)),
                 value);
@@ -155,6 +159,7 @@ public final class JourneyScreen implements Screen {
         summary.setText(VisibleText.line(trouble.map(JourneyStory.Summary::text).orElse("")));
         known.setText(story.coverage());
         value.setDisable(view.deleted());
+        followLinks.show(view.message());
         boolean isStored = story.isStoredTimeKnown();
         origin.setText(
                 isStored

@@ -17,6 +17,7 @@ import dev.stationmaster.desktop.control.TabStrip;
 import dev.stationmaster.desktop.i18n.DispositionText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupLabel;
+import dev.stationmaster.desktop.shell.FollowLinks;
 import dev.stationmaster.desktop.task.TaskRunner;
 import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
@@ -68,6 +69,7 @@ final class MessageInspector {
     private final boolean canSend;
     private final Button compare;
     private final HBox foot;
+    private final FollowLinks followLinks;
     private @Nullable Message shown;
     /// The message that was looked at before this one.
     private @Nullable Message previous;
@@ -80,10 +82,13 @@ final class MessageInspector {
             Supplier<PayloadSchemas> schemas,
             Consumer<Message> loadWhole,
             Consumer<Message> openJourney,
+            FollowLinks followLinks,
             BiConsumer<Message, Message> compareBoth,
             Optional<Consumer<Message>> sendAgain) {
         this.compareBoth = compareBoth;
         this.schemas = schemas;
+        this.followLinks = followLinks;
+        followLinks.node().getStyleClass().add("table-foot");
         payload = new PayloadView(runner);
         journey = Labels.button(
                 "act-journey",
@@ -136,7 +141,7 @@ final class MessageInspector {
         foot = Labels.row(10, compare);
         foot.getStyleClass().add("table-foot");
         foot.managedProperty().bind(foot.visibleProperty());
-        card.getChildren().addAll(head, timing, why, tabs, body, foot);
+        card.getChildren().addAll(head, timing, why, tabs, body, followLinks.node(), foot);
         card.setId("inspector");
         tabs.select(0);
     }
@@ -158,7 +163,7 @@ final class MessageInspector {
             return;
         }
         if (card.getChildren().size() < 4) {
-            card.getChildren().setAll(head, timing, why, tabs, body, foot);
+            card.getChildren().setAll(head, timing, why, tabs, body, followLinks.node(), foot);
         }
         if (message.equals(shown)) {
             return;
@@ -184,6 +189,7 @@ final class MessageInspector {
         shown = message;
         title.setText(t("messages.at", message.partition(), Figures.count(message.sequence())));
         timing.setText(TimingMarks.describe(message));
+        followLinks.show(message);
         whole.setVisible(message.truncated());
         byte[] bytes = Base64.getDecoder().decode(message.payload());
         again.setVisible(canSend && !message.truncated() && Payload.isText(bytes));

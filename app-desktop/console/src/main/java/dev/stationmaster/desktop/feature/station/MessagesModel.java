@@ -139,6 +139,10 @@ public final class MessagesModel extends LiveModel<MessagesView> {
         if (asked.equals(query.get()) && !asked.isSearch()) {
             refresh();
         } else {
+            if (partition > 0 && from.matches("seq:\\d{1,18}")) {
+                // This is the address of one message.
+                chosen.set(new Key(partition, Long.parseLong(from.substring("seq:".length()))));
+            }
             ask(asked);
         }
     }

@@ -22,6 +22,7 @@ import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.shell.FollowLinks;
 import dev.stationmaster.desktop.shell.LinkedSchemas;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
 import dev.stationmaster.engine.input.InvalidInputException;
@@ -107,6 +108,7 @@ final class MessagesPane {
                 this::loadWhole,
                 message -> desk.navigator()
                         .go(new Place.Journey(model.station(), message.partition(), message.sequence())),
+                new FollowLinks(desk, "link"),
                 (before, after) -> Comparison.open(desk, before, after),
                 sendAgain);
         search = new SearchBar(

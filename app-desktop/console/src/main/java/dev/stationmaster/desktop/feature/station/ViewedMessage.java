@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.contract.MessagesView.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /// A message of the list, as a filter looks at it here: so it can be told why it matches.
@@ -34,6 +35,11 @@ record ViewedMessage(Message message) implements Candidate {
     @Override
     public long size() {
         return message.size();
+    }
+
+    @Override
+    public void forEachHeader(BiConsumer<String, String> action) {
+        message.headers().forEach(header -> action.accept(header.name(), header.value()));
     }
 
     @Override

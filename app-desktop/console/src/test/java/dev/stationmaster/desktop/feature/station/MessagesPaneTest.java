@@ -104,14 +104,14 @@ class MessagesPaneTest {
         assertThat(wrong.isVisible()).isFalse();
         Node why = table.getScene().lookup("#inspect-why");
         assertThat(why.lookupAll(".label").stream().map(one -> ((Label) one).getText()))
-                .contains("text contains \"head\"", "amount > 100", "missing");
+                .contains("\"head\"", "amount > 100", "missing");
 
         assertThat(link.searched).isEmpty();
         Camera.onFx(() -> {
             ((Button) table.getScene().lookup("#act-read")).fire();
             return true;
         });
-        assertThat(link.searched).containsOnly("text contains \"head\" and amount > 100");
+        assertThat(link.searched).containsOnly("\"head\" and amount > 100");
         Label progress = (Label) table.getScene().lookup("#search-progress");
         assertThat(progress.getText()).isEqualTo("all 2 searched, 2 found");
     }

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.contract.filter;
 import dev.stationmaster.engine.contract.AmqpProperties;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /// A stored message as a [MessageFilter] looks at it.
 public interface Candidate {
@@ -26,6 +27,9 @@ public interface Candidate {
 
     /// All values of a header, in the order stored; the case of the name does not count.
     List<String> header(String name);
+
+    /// Visits the name and value of each header. A candidate that visits none is searched by its payload alone.
+    default void forEachHeader(BiConsumer<String, String> action) {}
 
     /// What became of it in one of the [MessageFilter#groups]; empty if it is not for that group.
     default Optional<String> disposition(String group) {

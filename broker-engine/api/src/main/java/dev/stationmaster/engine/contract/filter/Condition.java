@@ -125,6 +125,9 @@ sealed interface Condition {
             if (operator == Operator.CONTAINS) {
                 return literal.occursIn(value);
             }
+            if (operator == Operator.HAS_ID) {
+                return literal.occursAsIdIn(value);
+            }
             Integer order = literal.order(value);
             return order != null
                     && switch (operator) {
@@ -132,7 +135,7 @@ sealed interface Condition {
                         case AT_MOST -> order <= 0;
                         case ABOVE -> order > 0;
                         case BELOW -> order < 0;
-                        case EQUAL, DIFFERENT, CONTAINS, MATCHES, EXISTS ->
+                        case EQUAL, DIFFERENT, CONTAINS, HAS_ID, MATCHES, EXISTS ->
                             throw new IllegalStateException(operator.word);
                     };
         }
@@ -144,6 +147,10 @@ sealed interface Condition {
 
         @Override
         public String toString() {
+            if (field.kind() == Field.Kind.CONTENT) {
+                // An earlier release accepts standalone text too, and searches the payload for it.
+                return operator == Operator.HAS_ID ? operator.word + literal + ")" : literal.standalone();
+            }
             return field + " " + operator.word + (operator == Operator.EXISTS ? "" : " " + literal);
         }
     }

@@ -1,7 +1,9 @@
 package dev.stationmaster.engine.contract.filter;
 
 import dev.stationmaster.engine.contract.AmqpProperties;
+import dev.stationmaster.engine.contract.MqttStoredProperties;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ final class Facts {
                         .toList();
             case SUBJECT -> List.of(Value.of(message.subject()));
             case TEXT -> text();
+            case CONTENT -> content();
             case DISPOSITION ->
                 message.disposition(field.path().getFirst()).stream()
                         .map(Value::of)
@@ -57,6 +60,24 @@ final class Facts {
         return amqp == null
                 ? List.of()
                 : amqp.find(name).stream().map(Value::ofJson).toList();
+    }
+
+    /// The broker's own headers are left out: their values are not what a publisher sent.
+    private List<Value> content() {
+        List<Value> values = new ArrayList<>(text());
+        message.forEachHeader((name, value) -> {
+            if (name.equals(AmqpProperties.HEADER)) {
+                AmqpProperties.decode(value)
+                        .ifPresent(properties -> properties.rows().forEach(row -> values.add(Value.of(row.value()))));
+            } else if (name.equals(MqttStoredProperties.HEADER)) {
+                MqttStoredProperties properties = MqttStoredProperties.decode(value);
+                values.add(Value.of(properties.correlationData()));
+                properties.userValues().forEach(user -> values.add(Value.of(user)));
+            } else if (name.equals("sm-key") || !(name.startsWith("sm-") || name.startsWith("$memphis"))) {
+                values.add(Value.of(value));
+            }
+        });
+        return values;
     }
 
     /// The payload as it is and, if it is JSON with escapes, as it is meant.

@@ -21,6 +21,8 @@ record Field(Kind kind, List<String> path) {
         SUBJECT("subject"),
         /// The whole payload as it stands.
         TEXT("text"),
+        /// The payload and the header values, which text without a field is searched in. It cannot be typed.
+        CONTENT(""),
         /// What became of the message in one consumer group.
         DISPOSITION("disposition"),
         HEADER("headers"),
@@ -47,12 +49,15 @@ record Field(Kind kind, List<String> path) {
     }
 
     boolean readsPayload() {
-        return kind == Kind.BODY || kind == Kind.TEXT;
+        return kind == Kind.BODY || kind == Kind.TEXT || kind == Kind.CONTENT;
     }
 
     /// As it can be typed; a field of the body without `body` where that says the same.
     @Override
     public String toString() {
+        if (kind == Kind.CONTENT) {
+            return Kind.TEXT.word;
+        }
         if (kind == Kind.DISPOSITION) {
             return kind.word + "(" + written("", path) + ")";
         }

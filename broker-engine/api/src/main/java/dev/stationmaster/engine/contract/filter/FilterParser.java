@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// ```
 /// any        = all { "or" all }
 /// all        = one { "and" one }
-/// one        = "not" one | "(" any ")" | comparison | text
+/// one        = "not" one | "(" any ")" | comparison | "id(" text ")" | text
 /// comparison = path operator value | path "exists" | "disposition(" path ")" operator value
 /// ```
 final class FilterParser {
@@ -155,6 +155,9 @@ final class FilterParser {
         if (text.startsWith(Kind.DISPOSITION.word + "(", at)) {
             return disposition();
         }
+        if (text.startsWith(Operator.HAS_ID.word, at)) {
+            return id();
+        }
         Optional<Path> path = path();
         Optional<Operator> operator = path.isPresent() ? operator() : Optional.empty();
         if (operator.isEmpty()) {
@@ -183,13 +186,25 @@ final class FilterParser {
         return compare(field, operator.get());
     }
 
+    private Comparison id() {
+        int start = at;
+        at += Operator.HAS_ID.word.length();
+        skipSpace();
+        Token token = token(Operator.HAS_ID);
+        if (token.text().isEmpty() || !take(')')) {
+            throw wrong(start, at, "expected one ID, such as id(4711) or id(\"order 4711\")");
+        }
+        skipSpace();
+        return new Comparison(Field.of(Kind.CONTENT), Operator.HAS_ID, Literal.ofText(token.text()), null);
+    }
+
     private Comparison textSearch() {
         Token token = token(Operator.CONTAINS);
         if (!token.isQuoted() && OPERATOR_INSIDE.matcher(token.text()).find()) {
             throw token.error(token.text() + " is not a valid comparison; quote a field name that contains special"
                     + " characters, or quote all of it to search for it as text");
         }
-        return new Comparison(Field.of(Kind.TEXT), Operator.CONTAINS, Literal.ofText(token.text()), null);
+        return new Comparison(Field.of(Kind.CONTENT), Operator.CONTAINS, Literal.ofText(token.text()), null);
     }
 
     private Comparison compare(Field field, Operator operator) {
@@ -215,7 +230,7 @@ final class FilterParser {
                         new Token(token.from(), token.to(), token.text().toLowerCase(Locale.ROOT), token.isQuoted()),
                         operator);
             case DISPOSITION -> LiteralParser.disposition(token);
-            case SUBJECT, TEXT, HEADER, BODY -> LiteralParser.value(token, operator);
+            case SUBJECT, TEXT, CONTENT, HEADER, BODY -> LiteralParser.value(token, operator);
         };
         return new Comparison(field, operator, literal, null);
     }

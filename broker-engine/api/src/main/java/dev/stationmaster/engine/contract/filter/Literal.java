@@ -62,6 +62,31 @@ final class Literal {
         return UnicodeText.fold(value.text()).contains(folded);
     }
 
+    /// As [#occursIn], but `4711` is not found in `14711` or `a4711f`.
+    boolean occursAsIdIn(Value value) {
+        String searched = UnicodeText.fold(value.text());
+        for (int at = searched.indexOf(folded); at >= 0; at = searched.indexOf(folded, at + 1)) {
+            if (isBoundary(searched, at) && isBoundary(searched, at + folded.length())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isBoundary(String text, int at) {
+        return at == 0 || at == text.length() || !isIdPart(text.charAt(at - 1)) || !isIdPart(text.charAt(at));
+    }
+
+    /// Only ASCII, because some scripts put no space between a word and a number.
+    private static boolean isIdPart(char character) {
+        return character < 0x80 && Character.isLetterOrDigit(character);
+    }
+
+    /// As text without a field. In quotes, `[0]` would be read as a field name.
+    String standalone() {
+        return Field.isIndex(text) ? text : quoted(text);
+    }
+
     /// Negative, 0 or positive as the value is below, equal or above; null when the two have no order.
     @Nullable
     Integer order(Value value) {

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 /// headers.amqp.priority > 4               of AMQP messages: properties, and headers such as `headers.x-death.count`
 /// subject = orders.*.eu                  of streams: what it was published to, `*` and `>` as in NATS
 /// disposition(billing) = skipped         what became of it in a consumer group
-/// not (text contains "retry")             the payload as it stands; `"retry"` alone says the same
+/// not (text contains "retry")             the payload as it stands; `"retry"` alone also searches header values
+/// id(4711)                                in the payload or a header value, but not as a part of `14711`
 /// customer.name matches "^Gr(a|e)y"       a regular expression; `customer exists`
 /// ```
 /// A field holds a comparison when one of its values does. A message that lacks the field holds none, not even `!=`.
@@ -60,6 +61,11 @@ public final class MessageFilter {
     /// How a field of the body is typed: `amount`, or `body.size` where the word alone says something else.
     public static String bodyField(String name) {
         return new Field(Field.Kind.BODY, List.of(name)).toString();
+    }
+
+    /// The filter for the messages that have this ID in their payload or in a header value.
+    public static String ofId(String id) {
+        return Operator.HAS_ID.word + Literal.quoted(id) + ")";
     }
 
     /// The filter for the messages of one MQTT topic.

@@ -13,6 +13,8 @@ enum Operator {
     BELOW("<"),
     /// Anywhere in the text; case does not count.
     CONTAINS("contains"),
+    /// The same, but not as a part of a longer word or number. Written as `id(4711)`.
+    HAS_ID("id("),
     /// A regular expression that is found somewhere in the text.
     MATCHES("matches"),
     EXISTS("exists");
