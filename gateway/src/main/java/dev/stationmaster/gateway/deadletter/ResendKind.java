@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -113,12 +114,20 @@ public final class ResendKind implements JobKind {
                 isDryRun && !toStation.isEmpty() ? new PlacementPreview(letters, parsedEdits).of(chosen, router) : null;
         Long awaitingAck = isDryRun ? (Long) letters.count(resent(chosen), endOf(now.toEpochMilli())) : null;
         return new Plan(
-                chosen.station(),
+                stationOf(chosen),
                 total,
                 new String(wish, StandardCharsets.UTF_8),
                 placement,
                 awaitingAck,
                 awaitingAck != null && awaitingAck > 0 && toStation.isEmpty() ? noteOnWaiting() : "");
+    }
+
+    /// `""` for several.
+    private String stationOf(DeadLetterChoice chosen) {
+        Set<String> named = chosen.ids().isEmpty()
+                ? Set.of()
+                : Set.copyOf(letters.stations(chosen.ids()).values());
+        return named.size() == 1 ? named.iterator().next() : chosen.station();
     }
 
     /// `""` while a second resend can deliver duplicates.

@@ -43,7 +43,7 @@ class ResendKindTest {
         ResendKind kind = new ResendKind(
                 stores.deadLetters(), link, (_, _) -> {}, _ -> Optional.empty(), _ -> List.of(), () -> NOW);
         JobKind.Plan plan = kind.plan(JobRequest.resend(letters));
-        Job job = stores.jobs().create(new NewJob(kind.name(), "", plan.request(), 0, plan.total(), "ann"));
+        Job job = stores.jobs().create(new NewJob(kind.name(), plan.station(), plan.request(), 0, plan.total(), "ann"));
         return kind.open(job, plan.request());
     }
 
@@ -92,5 +92,33 @@ class ResendKindTest {
                 "{\"sent\":1,\"noMember\":[],\"gone\":[],\"markedBefore\":[],\"failed\":[],\"error\":\"\"}",
                 LetterSelection.ofStation("orders"));
         assertThat(work.next(0, 10)).isPresent();
+    }
+
+    @Test
+    void aResendByIdsNamesTheirStationIfTheyHaveOnlyOne() {
+        for (String station : List.of("orders", "invoices")) {
+            stores.deadLetters()
+                    .add(new NewDeadLetter(
+                            station,
+                            1,
+                            station.length(),
+                            3,
+                            DeadLetter.Kind.POISON,
+                            "billing",
+                            "",
+                            1,
+                            "shop",
+                            Map.of(),
+                            new byte[1],
+                            NOW,
+                            NOW));
+        }
+
+        work("", LetterSelection.ofIds(List.of(1L)));
+        work("", LetterSelection.ofIds(List.of(1L, 2L)));
+
+        assertThat(stores.jobs().list(Long.MAX_VALUE, 2))
+                .extracting(Job::station)
+                .containsExactly("", "orders");
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,9 +17,17 @@ record CsvRows(char separator, List<String> columns) {
     static Optional<CsvRows> ofHeader(String line) {
         return Stream.of(',', ';', '\t')
                 .map(separator -> new CsvRows(
-                        separator, List.of(line.strip().replace("\"", "").split(String.valueOf(separator), -1))))
+                        separator,
+                        Stream.of(line.replace("\"", "").split(String.valueOf(separator), -1))
+                                .map(name -> name.strip().toLowerCase(Locale.ROOT))
+                                .toList()))
                 .filter(rows -> rows.columns.contains("text") || rows.columns.contains("payload"))
                 .findFirst();
+    }
+
+    /// Whether the line has only separators, as a row that was cleared in a spreadsheet does.
+    boolean isCleared(String line) {
+        return line.replace(separator, ' ').isBlank();
     }
 
     /// The cells by column. A quoted cell can continue on the following lines.
@@ -28,7 +37,7 @@ record CsvRows(char separator, List<String> columns) {
         String line = firstLine;
         boolean isQuoted = false;
         int at = 0;
-        while (isQuoted || (at < line.length() && !line.startsWith("\n", at) && !line.startsWith("\r\n", at))) {
+        while (isQuoted || (at < line.length() && !line.startsWith("\n", at) && !line.startsWith("\r", at))) {
             if (at == line.length()) {
                 line = more.next();
                 at = 0;

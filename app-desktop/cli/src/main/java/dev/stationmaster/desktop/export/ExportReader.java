@@ -27,6 +27,7 @@ import tools.jackson.databind.JsonNode;
 /// Reads what an export of messages or dead letters has written, in each [ExportFormat], one message at a time.
 final class ExportReader {
     private static final Pattern PAYLOAD_FILE = Pattern.compile("(\\d{1,9})-(\\d{1,19})");
+    private static final Pattern SEPARATOR_HINT = Pattern.compile("sep=.\\s*");
     private static final int PAYLOAD_BYTES_MAX = 8 << 20;
 
     @FunctionalInterface
@@ -68,11 +69,15 @@ final class ExportReader {
                     if (text == null) {
                         return;
                     }
-                    if (text.isBlank()) {
+                    if (text.isBlank()
+                            || (csv != null && csv.isCleared(text))
+                            || (isFirst && SEPARATOR_HINT.matcher(text).matches())) {
                         continue;
                     }
                     if (isFirst && !text.stripLeading().startsWith("{")) {
-                        csv = CsvRows.ofHeader(text).orElse(null);
+                        csv = CsvRows.ofHeader(text)
+                                .orElseThrow(() -> new InvalidInputException(
+                                        "it is neither a JSON object nor a CSV header with 'text' or 'payload'"));
                     }
                     boolean isHeader = isFirst && csv != null;
                     isFirst = false;
@@ -143,6 +148,10 @@ final class ExportReader {
         String headers = cells.getOrDefault("headers", "");
         String payload = cells.getOrDefault("payload", "");
         String text = cells.getOrDefault("text", "");
+        if (text.isEmpty() && payload.isEmpty() && cells.containsKey("text") != cells.containsKey("payload")) {
+            throw new InvalidInputException("its content is empty, and the file has no column '"
+                    + (cells.containsKey("text") ? "payload" : "text") + "'; add that column");
+        }
         if (!partition.matches("\\d{0,9}")) {
             throw new InvalidInputException("its partition '" + partition + "' is not a number");
         }

@@ -46,7 +46,7 @@ final class TextLines implements Closeable {
         return bytesRead;
     }
 
-    /// The next line with its LF or CR LF; null at the end.
+    /// The next line with its LF, CR LF or CR; null at the end.
     ///
     /// @throws InvalidInputException if it is too long or not text
     @Nullable
@@ -54,10 +54,16 @@ final class TextLines implements Closeable {
         number++;
         StringBuilder line = new StringBuilder();
         boolean isComplete = false;
+        boolean isAfterCr = false;
         while (!isComplete && (chars.hasRemaining() || fill())) {
             int start = chars.position();
             while (!isComplete && chars.hasRemaining()) {
-                isComplete = chars.get() == '\n';
+                char next = chars.get();
+                if (isAfterCr && next != '\n') {
+                    chars.position(chars.position() - 1);
+                }
+                isComplete = isAfterCr || next == '\n';
+                isAfterCr = next == '\r';
             }
             line.append(chars.array(), start, chars.position() - start);
             if (line.length() > LINE_CHARS_MAX) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExportReaderTest {
     private static final String LINES = "{\"text\":\"größe 😀\"}\n{\"payload\":\"AP8=\"}\n";
@@ -82,6 +83,29 @@ class ExportReaderTest {
                 .isEqualTo(texts.stream()
                         .map(text -> HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)))
                         .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Text,PAYLOAD\na,\n,AP8=\n",
+                " text ,payload\na,\n,AP8=\n",
+                "text,payload\na,\n,\n,AP8=\n,\n",
+                "sep=;\ntext;payload\na;\n;AP8=\n",
+                "text,payload\ra,\r,AP8=\r",
+                "{\"text\":\"a\"}\r{\"payload\":\"AP8=\"}"
+            })
+    void whatASpreadsheetOrEditorChangesIsIgnored(String saved) throws Exception {
+        assertThat(read(Files.writeString(folder.resolve("saved"), saved))).containsExactly("61", "00ff");
+    }
+
+    @Test
+    void aTableWithoutItsPayloadsOrItsHeaderIsRejected() throws Exception {
+        Path cut = Files.writeString(folder.resolve("cut"), "partition,text\r\n1,a\r\n1,\r\n");
+        Path titled = Files.writeString(folder.resolve("titled"), "Orders\ntext\na\n");
+
+        assertThatThrownBy(() -> read(cut)).hasMessageContainingAll("Line 3 of", "no column 'payload'");
+        assertThatThrownBy(() -> read(titled)).hasMessageContainingAll("Line 1 of", "CSV header");
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -224,6 +225,34 @@ class ReplayTest {
                                 "subject", json.path("subject").asString().substring(station.length()))
                         .remove(List.of("sequence", "stored")))
                 .toList();
+    }
+
+    @Test
+    void deadLettersKeepTheirPayloadHeadersAndKeyThroughAnExportAndAReplay(@TempDir Path folder) throws Exception {
+        broker.run("station", "create", "failing");
+        broker.run("station", "create", "retried");
+        broker.addGroup("failing$1", "billing");
+        broker.addGroup("retried$1", "billing");
+        byte[] payload = new byte[300_000];
+        new Random(1).nextBytes(payload);
+        broker.nats().jetStream().publish("failing$1.final.eu", new Headers().add("tag", "a", "b"), payload);
+        broker.nats()
+                .getConsumerContext("failing$1", "billing")
+                .next(ReplayCluster.TIMEOUT)
+                .term();
+        String exported = await().atMost(ReplayCluster.TIMEOUT)
+                .until(() -> broker.run("dls", "export", "--station", "failing"), out -> !out.isBlank());
+        Path file = Files.writeString(folder.resolve("letters.jsonl"), exported);
+
+        broker.run("replay", "--file", file.toString(), "--to-station", "retried");
+        broker.run("replay", "failing", "--dead-letters", "--to-station", "retried");
+
+        assertThat(broker.take("retried$1", "billing", 2)).allSatisfy(message -> {
+            assertThat(message.getSubject()).isEqualTo("retried$1.final.eu");
+            assertThat(message.getHeaders().get("tag")).containsExactly("a", "b");
+            assertThat(message.getData()).isEqualTo(payload);
+        });
+        assertThat(broker.run("dls", "export", "--station", "failing")).isBlank();
     }
 
     @Test
