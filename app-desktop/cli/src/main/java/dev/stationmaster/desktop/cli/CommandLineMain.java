@@ -70,6 +70,7 @@ import tools.jackson.databind.json.JsonMapper;
             ConsumeCommand.class,
             PeekCommand.class,
             SearchCommand.class,
+            FollowCommand.class,
             TailCommand.class,
             ExportCommand.class,
             ReplayCommand.class,

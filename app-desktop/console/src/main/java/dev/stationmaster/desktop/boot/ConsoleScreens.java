@@ -39,6 +39,7 @@ import dev.stationmaster.desktop.feature.exchanges.ExchangesModel;
 import dev.stationmaster.desktop.feature.exchanges.ExchangesScreen;
 import dev.stationmaster.desktop.feature.firstrun.FirstRunModel;
 import dev.stationmaster.desktop.feature.firstrun.FirstRunScreen;
+import dev.stationmaster.desktop.feature.follow.FollowScreen;
 import dev.stationmaster.desktop.feature.groups.GroupModel;
 import dev.stationmaster.desktop.feature.groups.GroupScreen;
 import dev.stationmaster.desktop.feature.groups.GroupsModel;
@@ -57,6 +58,7 @@ import dev.stationmaster.desktop.feature.schemas.SchemasModel;
 import dev.stationmaster.desktop.feature.schemas.SchemasScreen;
 import dev.stationmaster.desktop.feature.settings.SettingsScreen;
 import dev.stationmaster.desktop.feature.station.StationScreens;
+import dev.stationmaster.desktop.feature.stations.DefaultRetentionField;
 import dev.stationmaster.desktop.feature.stations.StationDeeds;
 import dev.stationmaster.desktop.feature.stations.StationsModel;
 import dev.stationmaster.desktop.feature.stations.StationsScreen;
@@ -176,7 +178,8 @@ final class ConsoleScreens {
         return switch (place) {
             case Place.FirstRun() -> new FirstRunScreen(desk, life, firstRun.get(), stationScreens::showSent);
             case Place.Overview overview -> overview(overview, life);
-            case Place.Cluster _, Place.Follow _ -> cluster(life);
+            case Place.Follow(var text) -> new FollowScreen(desk, life, text, clock);
+            case Place.Cluster() -> cluster(life);
             case Place.Drills() -> new DrillsScreen(desk, life, drills);
             case Place.Stations() -> new StationsScreen(desk, life, stations, stationDeeds, this::nodes);
             case Place.Station station -> stationScreens.overview(station, life);
@@ -251,7 +254,7 @@ final class ConsoleScreens {
                         new TopicsModel(topics, desk.session()::link, desk.runner(), clock),
                         stationScreens::sendToTopic,
                         clock);
-            case Place.Settings() -> new SettingsScreen(desk, life, notifying(), loginItem);
+            case Place.Settings() -> settings(life);
         };
     }
 
@@ -311,6 +314,14 @@ final class ConsoleScreens {
         life.follow(
                 shellModel.stateProperty(),
                 state -> state.best().map(OpenPorts::of).ifPresent(screen::showOtherPorts));
+        return screen;
+    }
+
+    private Screen settings(Lifetime life) {
+        SettingsScreen screen = new SettingsScreen(desk, life, notifying(), loginItem);
+        if (desk.session().connected()) {
+            screen.addDefaultRetention(new DefaultRetentionField(desk));
+        }
         return screen;
     }
 

@@ -17,7 +17,7 @@ public record HelpLink(String path, String anchor) {
                 switch (place) {
                     case Place.FirstRun _ -> "docs/install.md#first-start";
                     case Place.Overview _ -> "docs/map.md";
-                    case Place.Follow _ -> "docs/search.md";
+                    case Place.Follow _ -> "docs/search.md#following-an-id";
                     case Place.Cluster _ -> "docs/console.md#cluster";
                     case Place.Drills _ -> "docs/drills.md";
                     case Place.Stations _ -> "docs/concepts.md#stations";

@@ -38,8 +38,8 @@ import tools.jackson.databind.node.ObjectNode;
 /// Takes every screen through the states of its main view.
 @LongRunOnly
 class ViewStatesTest {
-    /// Screens that need no response from the cluster.
-    private static final Set<String> STATELESS = Set.of("FirstRun", "Settings");
+    /// Screens that poll nothing.
+    private static final Set<String> STATELESS = Set.of("FirstRun", "Follow", "Settings");
 
     /// Calls of a link that are not requests.
     private static final Set<String> LOCAL_CALLS =

@@ -37,7 +37,7 @@ public final class GettingStarted {
                 "act-connect", t("first.connect"), () -> desk.navigator().go(new Place.Connect()));
         VBox box = new VBox(
                 14,
-                Labels.text(t("steps.empty"), "dialog-title"),
+                Labels.text(t("steps.empty"), "first-title"),
                 Labels.paragraph(t("steps.empty.detail"), "muted"),
                 connect);
         box.setAlignment(Pos.CENTER);

@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 /// How to connect a client: addresses, and a snippet for each language.
 public final class ConnectScreen implements Screen {
     private static final String MASK = "••••••";
+    private static final double SCROLL_BAR_WIDTH = 16;
 
     private final Desk desk;
     private final ConnectModel model;
@@ -72,7 +73,12 @@ public final class ConnectScreen implements Screen {
         reveal.setId("reveal-password");
         reveal.getStyleClass().add("quiet-toggle");
         Card where = Card.titled(t("connect.where"));
-        PlainScroll scroll = new PlainScroll(new VBox(addresses, otherPorts));
+        PlainScroll scroll = new PlainScroll(new VBox(addresses, otherPorts) {
+            @Override
+            protected double computePrefWidth(double height) {
+                return super.computePrefWidth(height) + SCROLL_BAR_WIDTH;
+            }
+        });
         VBox.setVgrow(scroll, Priority.ALWAYS);
         where.getChildren().add(scroll);
         where.setMinWidth(Region.USE_PREF_SIZE);

@@ -25,6 +25,7 @@ import javafx.scene.layout.VBox;
 /// What the user can choose: the settings of this cluster and the look; and where things are kept.
 public final class SettingsScreen implements Screen {
     private final Desk desk;
+    private final Card cluster;
     private final VBox root;
 
     /// @param notifying lets the user be told elsewhere of what needs him
@@ -51,7 +52,8 @@ public final class SettingsScreen implements Screen {
                         t("notify.title"),
                         t("settings.notify.detail"),
                         desk.actions().button(notifying)));
-        VBox cards = new VBox(12, new ClusterSettingsCard(desk, life).node(), look, told, kept);
+        cluster = new ClusterSettingsCard(desk, life).node();
+        VBox cards = new VBox(12, cluster, look, told, kept);
         loginItem
                 .flatMap(item -> desk.session().dataDirectory().map(data -> new StartupCard(desk, item, data)))
                 .ifPresent(
@@ -60,6 +62,11 @@ public final class SettingsScreen implements Screen {
         VBox.setVgrow(page, Priority.ALWAYS);
         root = new VBox(12, head, page);
         root.setId("screen-settings");
+    }
+
+    /// Adds the setting that needs a running cluster.
+    public void addDefaultRetention(Region field) {
+        cluster.getChildren().add(1, new SettingRow(t("settings.retention"), t("settings.retention.detail"), field));
     }
 
     @Override

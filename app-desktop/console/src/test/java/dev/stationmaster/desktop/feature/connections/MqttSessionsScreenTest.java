@@ -56,7 +56,7 @@ class MqttSessionsScreenTest {
                     .contains("Sensor_123", "devices", "9 in orders", "3 saved copies");
 
             keyboard.activate("act-session-remove");
-            assertThat(texts(".dialog")).anyMatch(text -> text.contains("12 undelivered messages are discarded"));
+            assertThat(texts(".dialog")).anyMatch(text -> text.contains("12 waiting messages are discarded"));
             keyboard.activate("dialog-act");
 
             assertThat(link.sessions.stored)
