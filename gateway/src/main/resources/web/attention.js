@@ -2,6 +2,7 @@
 import { html, nothing } from './lit-html.js';
 import { groupAddress, stationAddress } from './addresses.js';
 import { ROOT, now, part, post } from './api.js';
+import { groupLabel } from './mqtt.js';
 import { attempt, mark, shownName, tell } from './parts.js';
 import { t } from './texts.js';
 
@@ -45,7 +46,7 @@ function markRow(expected) {
 
 /** @param {Item} item */
 function itemRow(item) {
-  const named = { ...item, station: shownName(item.station), stations: item.stations.map(shownName) };
+  const named = { ...item, group: groupLabel(item.group), station: shownName(item.station), stations: item.stations.map(shownName) };
   const selected = { kind: item.kind, station: item.station, subject: item.details.subject };
   /** @type {(label: string, path: string, done: string) => Action} */
   const action = (label, path, done) => [label, async () => {

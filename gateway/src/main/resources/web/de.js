@@ -160,7 +160,7 @@ export const de = {
     noHeaders: 'Keine Header.',
     states: {
       settled: 'abgeschlossen; wie, ist nicht erfasst', 'not-recorded': 'abgeschlossen; wie, ist nicht erfasst', acknowledged: 'bestätigt',
-      inflight: 'zugestellt', waiting: 'noch nicht zugestellt', dead: 'Dead Letter', 'dead-lettered': 'zum Dead Letter geworden',
+      inflight: 'unbestätigt', waiting: 'wartend', dead: 'Dead Letter', 'dead-lettered': 'zum Dead Letter geworden',
       resent: 'erneut gesendet und bestätigt', republished: 'erneut an eine Station gesendet', dropped: 'Dead Letter verworfen',
       'dead-letter-expired': 'Dead Letter abgelaufen', forwarded: 'an den Dead-Letter-Exchange weitergeleitet',
       discarded: 'abgelehnt und verworfen', saved: 'für die getrennte Sitzung gespeichert', skipped: 'beim Zurücksetzen übersprungen',

@@ -146,7 +146,7 @@ export const en = {
     noHeaders: 'No headers.',
     states: {
       settled: 'settled; how is not recorded', 'not-recorded': 'settled; how is not recorded', acknowledged: 'acknowledged',
-      inflight: 'delivered', waiting: 'not delivered yet', dead: 'dead letter', 'dead-lettered': 'dead-lettered',
+      inflight: 'unacknowledged', waiting: 'waiting', dead: 'dead letter', 'dead-lettered': 'dead-lettered',
       resent: 'resent and acknowledged', republished: 'resent to a station', dropped: 'dead letter dropped',
       'dead-letter-expired': 'dead letter expired', forwarded: 'forwarded to the dead-letter exchange',
       discarded: 'rejected and discarded', saved: 'saved for the offline session', skipped: 'skipped by a reset',
@@ -161,7 +161,7 @@ export const en = {
     catchUp: 'time to catch up',
     notAtThisRate: 'not at this rate',
     partition: 'partition',
-    unacknowledged: 'unacked',
+    unacknowledged: 'unacknowledged',
     ackFloor: 'ack floor',
     lastSequence: 'last sequence',
     members: 'Members',
@@ -191,7 +191,7 @@ export const en = {
     offered: 'offered',
     acknowledged: 'acknowledged',
     waiting: 'waiting',
-    inFlight: 'in flight',
+    inFlight: 'unacknowledged',
     deadLettered: 'dead-lettered',
     ends: { resent: 'resent and acknowledged', republished: 'resent to a station', dropped: 'dropped', expired: 'expired' },
     others: { forwarded: 'forwarded to an exchange', discarded: 'rejected and discarded', saved: 'saved for the session' },
@@ -248,7 +248,7 @@ export const en = {
       const { station, count: number, diagnosis } = item;
       const group = `Group ${item.group} on ${station}`;
       const latest = `Most recently ${span(Math.max(1000, now - item.latestMillis))} ago`;
-      const lag = () => `${some(number, 'message is', 'messages are')} waiting: ${en.diagnosis(diagnosis, now)}.`;
+      const lag = () => `Lag of ${some(number, 'message', 'messages')}: ${en.diagnosis(diagnosis, now)}.`;
       switch (item.kind) {
         case 'expiring-backlog': return [`${group} is about to lose unread messages.`, `${en.diagnosis(diagnosis, now)}.`];
         case 'removed-unread': return [`${group} lost unread messages.`, `${en.diagnosis(diagnosis, now)}.`];

@@ -4,6 +4,7 @@ import { messageAddress, stationAddress } from './addresses.js';
 import { ROOT, get, now, part } from './api.js';
 import { lagChart } from './chart.js';
 import { UNKNOWN, count, estimate, rate, removedTotal, span } from './figures.js';
+import { groupLabel } from './mqtt.js';
 import { head, mark, missingBanner, shownName, via } from './parts.js';
 import { t } from './texts.js';
 
@@ -18,7 +19,7 @@ export const group = {
     ]);
     return { ...details, history };
   },
-  title: ({ names: [, name] }) => name,
+  title: ({ names: [, name] }) => groupLabel(name),
   view,
 };
 
@@ -61,7 +62,7 @@ function ledgerTable({ ledger }) {
 
 function memberTable({ members, missing }) {
   const rows = members.map(member => [
-    html`${member.names || member.client || t.group.unnamed}${member.names ? via([member.client]) : nothing}${member.active ? nothing : html` <span class="muted small">${t.group.disconnected}</span>`}`,
+    html`${groupLabel(member.names) || member.client || t.group.unnamed}${member.names ? via([member.client]) : nothing}${member.active ? nothing : html` <span class="muted small">${t.group.disconnected}</span>`}`,
     count(member.inHand), span(member.ackMillis), age(member.lastPullMillis),
   ]);
   return table(t.group.members, [t.group.member, t.group.unacknowledged, t.group.ackTime, t.group.lastPull], rows,
@@ -71,7 +72,7 @@ function memberTable({ members, missing }) {
 function unacknowledgedTable({ inHand, summary }) {
   const rows = inHand.slice(0, UNACKNOWLEDGED_SHOWN).map(one => [
     html`<a href=${messageAddress(summary.station, one)}>${t.message.title(one.partition, one.sequence)}</a>
-      <span class="muted small">${one.member}</span>`,
+      <span class="muted small">${groupLabel(one.member)}</span>`,
     count(one.deliveries), age(one.sinceMillis),
   ]);
   return rows.length === 0 ? nothing : table(t.group.oldestUnacknowledged, [t.group.message, t.group.deliveries, t.group.heldFor], rows, '');
@@ -83,7 +84,7 @@ function view(figures, _place, width) {
   const lag = `${isPartial ? '≥\u00a0' : ''}${count(summary.lag)}`;
   const crumb = html`<span class="crumb"><a class="crumb" href="${ROOT}/groups">${t.places.groups}</a> ·
     <a class="crumb" href=${stationAddress(summary.station)}>${shownName(summary.station)}</a></span>`;
-  return html`${head(`${summary.group} · ${t.diagnosis(summary.diagnosis, now())}`, t.group.settings(settings) + filters(settings), nothing, crumb)}
+  return html`${head(`${groupLabel(summary.group)} · ${t.diagnosis(summary.diagnosis, now())}`, t.group.settings(settings) + filters(settings), nothing, crumb)}
     ${missingBanner(missing.map(partition => `${shownName(summary.station)}/${partition}`))}
     ${summary.deadLetters ? html`<ul class="card wants"><li>${mark('bad')}<span><b>${t.station.deadLetters(summary.deadLetters)}</b></span>
       <a href="${ROOT}/dead-letters?station=${part(summary.station)}">${t.look}</a></li></ul>` : nothing}

@@ -4,6 +4,7 @@ import { groupAddress } from './addresses.js';
 import { get, now } from './api.js';
 import { spark } from './chart.js';
 import { count, span } from './figures.js';
+import { groupLabel } from './mqtt.js';
 import { ROWS, filterField, head, mark, matches, missingBanner, notKnownYet, nothingHere, redraw, shownName } from './parts.js';
 import { t } from './texts.js';
 
@@ -20,7 +21,7 @@ function view({ groups: rows, total, missing, ageMillis }) {
     return notKnownYet();
   }
   const troubled = rows.filter(row => !FINE.has(row.diagnosis.kind)).length;
-  const found = rows.filter(row => matches(`${row.group} ${row.station} ${shownName(row.station)}`, filter));
+  const found = rows.filter(row => matches(`${row.group} ${groupLabel(row.group)} ${row.station} ${shownName(row.station)}`, filter));
   const isPartial = missing.length > 0;
   return html`${head(total === 0 && isPartial ? t.places.groups : t.groups.title(total), troubled ? t.groups.trouble(troubled) : total === 0 || isPartial ? '' : t.groups.allWell)}
     ${missingBanner(missing)}
@@ -28,7 +29,7 @@ function view({ groups: rows, total, missing, ageMillis }) {
     ${found.length === 0 ? (total === 0 ? nothing : nothingHere(t.groups.none, '')) : html`<div class="card"><table class="groups">
       <thead><tr><th>${t.columns.group}</th><th>${t.columns.state}</th><th class="num">${t.columns.waiting}</th>
         <th class="num wide">${t.columns.behind}</th><th class="num wide">${t.columns.members}</th><th class="wide">${t.columns.recent}</th></tr></thead>
-      <tbody>${found.slice(0, shown).map(row => html`<tr><th scope="row"><a href=${groupAddress(row.station, row.group)}>${row.group}</a>
+      <tbody>${found.slice(0, shown).map(row => html`<tr><th scope="row"><a href=${groupAddress(row.station, row.group)}>${groupLabel(row.group)}</a>
           <span class="muted small">${shownName(row.station)}</span></th>
         <td class="wrap">${FINE.has(row.diagnosis.kind) ? nothing : mark('warn')}${t.diagnosis(row.diagnosis, now())}</td>
         <td class="num">${row.partial ? '≥\u00a0' : ''}${count(row.lag)}</td><td class="num wide">${row.oldestMillis ? span(now() - row.oldestMillis) : '–'}</td>

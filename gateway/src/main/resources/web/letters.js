@@ -3,6 +3,7 @@ import { html, nothing } from './lit-html.js';
 import { headerRows } from './amqp.js';
 import { ROOT, get, mayWrite, part, post } from './api.js';
 import { count, day, time } from './figures.js';
+import { groupLabel } from './mqtt.js';
 import { ask, attempt, head, nothingHere, redraw, shownName, tell } from './parts.js';
 import { payload } from './payload.js';
 import { t } from './texts.js';
@@ -108,7 +109,7 @@ function view({ causes, total, keptHours, chosen }) {
     <div class="columns">
       <ul class="card minor causes">${causes.map(cause => html`<li class=${cause === chosen ? 'on' : ''}>
         <a href=${addressOf(cause)} aria-current=${cause === chosen ? 'true' : nothing}><b class="bad">${count(cause.count)}</b>
-          <span><b>${words(cause)}</b><span class="muted small">${shownName(cause.station)} · ${cause.groups.length === 0 ? t.letters.refused : t.letters.gaveUp(cause.groups)}</span></span>
+          <span><b>${words(cause)}</b><span class="muted small">${shownName(cause.station)} · ${cause.groups.length === 0 ? t.letters.refused : t.letters.gaveUp(cause.groups.map(groupLabel))}</span></span>
           <time class="mono faint" title=${day(cause.lastMillis)}>${time(cause.lastMillis)}</time></a></li>`)}</ul>
       ${open.letter ? letter(chosen) : nothing}
     </div>`;
@@ -127,7 +128,7 @@ function letter(cause) {
       html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`}
     ${mayWrite(one.station) ? html`<div class="pad way">
       ${edits.length > 0 ? html`<p><b>${t.letters.fixAsk(mended, cause.count)}</b></p><p class="muted">${t.letters.fixText}</p>` : nothing}
-      <p class="muted">${t.letters.againTo(one.groups, shownName(one.station))}</p>
+      <p class="muted">${t.letters.againTo(one.groups.map(groupLabel), shownName(one.station))}</p>
       <div class="acts">
         ${edits.length > 0 ? html`<button class="btn main" @click=${again(cause, one, edits)}>${t.letters.fixAct(cause.count)}</button>` : nothing}
         <button class="btn ${edits.length > 0 ? '' : 'main'}" @click=${again(cause, one, [])}>${edits.length > 0 ? t.letters.unchanged : t.letters.again(cause.count)}</button>

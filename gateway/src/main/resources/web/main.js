@@ -10,6 +10,7 @@ import { groups } from './groups.js';
 import { letters } from './letters.js';
 import { message } from './message.js';
 import { overview } from './overview.js';
+import { readSessionNames } from './mqtt.js';
 import { banner, drawnBy, head } from './parts.js';
 import { shell, signInPage, strangerView } from './shell.js';
 import { station } from './station.js';
@@ -97,7 +98,7 @@ async function refresh() {
   const asked = place;
   try {
     // The frame and the page tell of the same moment.
-    const [{ read, error }, frame] = await Promise.all([readPage(asked), asked.page === overview ? null : get('overview'), readRights(), readQueueNames()]);
+    const [{ read, error }, frame] = await Promise.all([readPage(asked), asked.page === overview ? null : get('overview'), readRights(), readQueueNames(), readSessionNames()]);
     if (own !== turn) {
       return;
     }

@@ -2,6 +2,7 @@
 import { html, nothing, svg } from './lit-html.js';
 import { now } from './api.js';
 import { count, rate, span } from './figures.js';
+import { groupLabel } from './mqtt.js';
 import { cut, groupColour, via } from './parts.js';
 import { t } from './texts.js';
 
@@ -29,7 +30,7 @@ const some = (all, nobody, none) => {
 const senders = view => some(view.producers
   .toSorted((one, other) => (other.perSecond ?? 0) - (one.perSecond ?? 0) || other.lastSeenMillis - one.lastSeenMillis)
   .map(producer => ({
-    name: producer.name,
+    name: groupLabel(producer.name),
     what: (producer.perSecond ? t.station.perSecond(rate(producer.perSecond)) : producer.perSecond === null && producer.active ? t.unknown
       : t.station.idle(span(now() - producer.lastSeenMillis))) + via([producer.lang]),
     tone: producer.perSecond ? 'accent' : 'idle',
@@ -37,7 +38,7 @@ const senders = view => some(view.producers
   })), view.missing.length > 0 ? t.unknown : t.station.noProducers, '');
 
 const readers = view => some(view.groups.map((group, at) => ({
-  name: group.name,
+  name: groupLabel(group.name),
   what: group.members === null ? t.unknown : group.members === 0 ? t.station.nobody
     : t.station.members(group.members) + via(group.protocols ?? []),
   tone: groupColour(at),

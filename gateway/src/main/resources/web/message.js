@@ -4,6 +4,7 @@ import { groupAddress, messageAddress, stationAddress } from './addresses.js';
 import { headerRows } from './amqp.js';
 import { get, part } from './api.js';
 import { bytes, clock, date } from './figures.js';
+import { groupLabel } from './mqtt.js';
 import { head, shownName } from './parts.js';
 import { payload } from './payload.js';
 import { t } from './texts.js';
@@ -55,7 +56,7 @@ function view(figures) {
   ].filter(([, value]) => value);
   const deliveries = stored.delivery.map(({ group, state, disposition }) => {
     const shown = state === 'dead' ? state : disposition ?? state;
-    return [html`<a href=${groupAddress(station, group)}>${group}</a>`, t.message.states[shown] ?? shown];
+    return [html`<a href=${groupAddress(station, group)}>${groupLabel(group)}</a>`, t.message.states[shown] ?? shown];
   });
   return html`${head(t.message.title(stored.partition, stored.sequence), '', nothing,
     html`<a class="crumb" href=${stationAddress(station)}>${shownName(station)}</a>`)}

@@ -5,6 +5,7 @@ import { ROOT, Refused, get, mayPublish, now, part } from './api.js';
 import { lagChart } from './chart.js';
 import { count, time } from './figures.js';
 import { stationMap } from './map.js';
+import { groupLabel } from './mqtt.js';
 import { groupColour, head, mark, missingBanner, shownName } from './parts.js';
 import { preview } from './payload.js';
 import { sendMessage } from './send.js';
@@ -55,8 +56,8 @@ function sentences({ settings, groups, partitions, missing }) {
   return [
     groups.every(group => group.diagnosis.kind === 'NO_MEMBER') ? (isEmpty ? t.station.empty(name) : t.station.unread(name))
       : others.some(group => group.diagnosis.kind !== 'NO_MEMBER') ? t.station.behind(name) : t.station.keepsUp(name),
-    [well.length > 0 ? t.station.reads(well.map(group => group.name), worst) : '',
-      ...others.map(group => t.station.trouble(group.name, t.diagnosis(group.diagnosis, now())))].filter(Boolean).join(' '),
+    [well.length > 0 ? t.station.reads(well.map(group => groupLabel(group.name)), worst) : '',
+      ...others.map(group => t.station.trouble(groupLabel(group.name), t.diagnosis(group.diagnosis, now())))].filter(Boolean).join(' '),
   ];
 }
 
@@ -73,10 +74,10 @@ function view(figures, place, width) {
     ${figures.queue ? html`<p class="muted">${t.station.queue(figures.queue)}</p>` : nothing}
     <div class="card">${stationMap(figures, width)}</div>
     <div class="columns">
-      <section class="card major"><h2>${t.station.waiting}<span class="right">${lines.map(line => html`<a class=${line.tone} href=${groupAddress(settings.name, line.name)}>${line.name} ${line.lag}</a>`)}</span></h2>
+      <section class="card major"><h2>${t.station.waiting}<span class="right">${lines.map(line => html`<a class=${line.tone} href=${groupAddress(settings.name, line.name)}>${groupLabel(line.name)} ${line.lag}</a>`)}</span></h2>
         ${lines.length === 0 ? html`<p class="pad muted">${missing.length > 0 ? t.unknown : t.station.noGroups}</p>`
           : lagChart(over, lines, isNarrow ? width : width * 0.66 - 8,
-            `${t.station.waiting}: ${lines.map(line => `${line.name} ${line.lag}`).join(', ')}`)}</section>
+            `${t.station.waiting}: ${lines.map(line => `${groupLabel(line.name)} ${line.lag}`).join(', ')}`)}</section>
       <section class="card minor"><h2>${t.station.newest}</h2>${!messages?.length
         ? html`<p class="pad muted">${messages === null || missing.length > 0 ? t.station.messagesUnavailable : t.station.noMessages}</p>`
         : html`<ul class="newest">${messages.map(message => html`<li><a href=${messageAddress(settings.name, message)}>

@@ -67,7 +67,7 @@ final class ChangeExamples implements AutoCloseable {
     static {
         String letters = "{\"ids\":[{letter}]}";
         example("POST /api/console/nodes/{node}/{action}", "/api/console/nodes/1/stop", "", "Node 1: stop");
-        example(TopicEndpoints.CLEAR, "{\"filter\":\"home/#\"}", "Cleared the retained messages of 'home/#'");
+        example(TopicEndpoints.CLEAR, "{\"filter\":\"home/#\"}", "Cleared the retained messages of 'home/#': 0 topics");
         example(ScaleEndpoints.SCALE, "{\"nodes\":3}", "Started scaling the cluster to 3 nodes");
         example(
                 ConnectionEndpoints.DISCONNECT,
@@ -88,7 +88,7 @@ final class ChangeExamples implements AutoCloseable {
                 "POST /api/console/stations/{name}",
                 "/api/console/stations/told",
                 "{\"addTags\":[\"billing\"]}",
-                "Updated station told");
+                "Updated station told: addTags=billing");
         example(
                 "POST /api/console/definitions",
                 "/api/console/definitions",
@@ -99,7 +99,7 @@ final class ChangeExamples implements AutoCloseable {
                 "POST /api/console/stations/{name}/purge",
                 "/api/console/stations/told/purge",
                 "",
-                "Purged station told");
+                "Purged station told: 0 messages deleted");
         example(
                 "POST /api/console/stations/{name}/messages",
                 "/api/console/stations/told/messages",
@@ -119,17 +119,17 @@ final class ChangeExamples implements AutoCloseable {
                 "POST /api/console/deadletters/resend",
                 "/api/console/deadletters/resend",
                 letters,
-                "Resent 1 dead letters");
+                "Resent 1 dead letter of station told");
         example(
                 "POST /api/console/deadletters/drop",
                 "/api/console/deadletters/drop",
                 letters,
-                "Dropped 1 dead letters");
+                "Dropped 1 dead letter of station told");
         example(
                 "POST /api/console/station-defaults",
                 "/api/console/station-defaults",
                 "{\"replicas\":3}",
-                "Changed the defaults of new stations");
+                "Changed the defaults of new stations: replicas=3");
         example(
                 "POST /api/console/deadletters/retention",
                 "/api/console/deadletters/retention",
@@ -139,17 +139,17 @@ final class ChangeExamples implements AutoCloseable {
                 "POST /api/console/jobs",
                 "/api/console/jobs",
                 "{\"kind\":\"resend-dead-letters\",\"station\":\"told\"}",
-                "Started a job: resend-dead-letters told");
+                "Started a job to resend 1 dead letter of station told");
         example(
                 "POST /api/console/groups/reset",
                 "/api/console/groups/reset",
                 "{\"to\":\"newest\",\"groups\":[{\"station\":\"told\",\"group\":\"billing\"}]}",
-                "Reset group billing of station told (newest): 0 messages are redelivered, and 12 are skipped");
+                "Reset group billing of station told (newest): 0 messages to redeliver, 12 messages skipped");
         example(
                 "POST /api/console/groups/{station}/{group}",
                 "/api/console/groups/told/billing",
                 "{\"paused\":true,\"strict\":true}",
-                "Updated consumer group billing on station told");
+                "Updated consumer group billing on station told: paused=true; strict=true");
         example(
                 "DELETE /api/console/groups/{station}/{group}",
                 "/api/console/groups/told/billing",
@@ -176,7 +176,11 @@ final class ChangeExamples implements AutoCloseable {
                 "/api/console/stations/told/schema",
                 "{\"schema\":\"shape\"}",
                 "Set the schema of station told to 'shape'");
-        example("POST /api/console/undo/{id}", "/api/console/undo/{undo}", "", "Undid change {undo}");
+        example(
+                "POST /api/console/undo/{id}",
+                "/api/console/undo/{undo}",
+                "",
+                "Undid change {undo}: the reset of billing");
         example(
                 "POST /api/console/notifications",
                 "/api/console/notifications",
@@ -207,7 +211,7 @@ final class ChangeExamples implements AutoCloseable {
                 "DELETE /api/stations/purgeStation",
                 "/api/stations/purgeStation",
                 "{\"station_name\":\"told\",\"purge_station\":true}",
-                "Purged station told");
+                "Purged station told: purge_station=true");
         example(
                 "PUT /api/stations/updateDlsConfig",
                 "/api/stations/updateDlsConfig",
@@ -302,7 +306,7 @@ final class ChangeExamples implements AutoCloseable {
                 "PUT /api/tags/updateTagsForEntity",
                 "/api/tags/updateTagsForEntity",
                 "{\"tags_to_remove\":[\"eu\"]," + tagged,
-                "Changed the tags of station told");
+                "Changed the tags of station told; removed eu");
         example(
                 "POST /api/stations/resendPoisonMessages",
                 "/api/stations/resendPoisonMessages",
@@ -311,8 +315,8 @@ final class ChangeExamples implements AutoCloseable {
         example(
                 "POST /api/stations/dropDlsMessages",
                 "/api/stations/dropDlsMessages",
-                "{\"station_name\":\"told\",\"dls_type\":\"poison\",\"dls_message_ids\":[{letter}]}",
-                "Dropped 1 dead letters of station told");
+                "{\"station_name\":\"told\",\"dls_type\":\"poison\",\"dls_message_ids\":[{letter},987654]}",
+                "Dropped 1 dead letter of station told");
         example(
                 CompatStationEndpoints.PRODUCE,
                 "{\"station_name\":\"told\",\"message_payload\":\"secret\"}",
@@ -320,7 +324,7 @@ final class ChangeExamples implements AutoCloseable {
         example(
                 CompatStationEndpoints.DELETE_MESSAGES,
                 "{\"station_name\":\"told\",\"messages\":[{\"message_seq\":1}]}",
-                "Deleted 1 messages from station told");
+                "Deleted 0 messages from station told");
         example(CompatUserEndpoints.SET_AVATAR, "{\"avatar_id\":3}", "Selected avatar 3");
         example(CompatUserEndpoints.SKIP_GET_STARTED, "", "Skipped the introduction");
         example(

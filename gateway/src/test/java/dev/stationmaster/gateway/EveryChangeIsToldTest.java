@@ -9,6 +9,7 @@ import dev.stationmaster.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,7 @@ class EveryChangeIsToldTest {
 
     @Test
     void everyCallThatChangesSomethingLeavesARow() {
+        SoftAssertions messages = new SoftAssertions();
         for (ApiEndpoint<?, ?> route : examples.routes()) {
             String call = route.toString();
             ChangeExamples.Example example = examples.prepare(route);
@@ -42,12 +44,13 @@ class EveryChangeIsToldTest {
                     .filter(entry -> entry.id() > before)
                     .toList();
             assertThat(rows).as(call).singleElement().satisfies(row -> {
-                assertThat(row.message()).isEqualTo(example.message());
+                messages.assertThat(row.message()).isEqualTo(example.message());
                 assertThat(row.user()).isEqualTo("root");
                 assertThat(row.address()).isEqualTo("127.0.0.1");
                 assertThat(row.action()).isNotEmpty();
             });
         }
+        messages.assertAll();
     }
 
     private long newest() {

@@ -1,12 +1,15 @@
 package dev.stationmaster.metadata;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Dead letters. A poison row is unique by stream id and sequence, and a group appears in it once: writing the same
@@ -94,6 +97,37 @@ public interface DeadLetterStore {
                             .toList());
         }
         return ids;
+    }
+
+    /// The earliest last time of a row; empty without rows.
+    ///
+    /// @param station `""` for all
+    default Optional<Instant> oldestLastAt(String station) {
+        return rows(DeadLetterChoice.ofStation(station)).map(DeadLetter::lastAt).min(Instant::compareTo);
+    }
+
+    /// Counts rows by cause and by the interval of their last time. Empty intervals are left out.
+    ///
+    /// @param station `""` for all
+    default List<IntervalCount> countByInterval(String station, long intervalSeconds) {
+        List<IntervalCount> counts = new ArrayList<>();
+        for (Cause cause : causes(station)) {
+            rows(DeadLetterChoice.of(List.of(), cause.station(), "", cause.cause(), ""))
+                    .collect(Collectors.groupingBy(
+                            row -> Math.floorDiv(row.lastAt().getEpochSecond(), intervalSeconds),
+                            Collectors.counting()))
+                    .forEach((interval, count) ->
+                            counts.add(new IntervalCount(cause.station(), cause.cause(), interval, count)));
+        }
+        return counts;
+    }
+
+    private Stream<DeadLetter> rows(DeadLetterChoice which) {
+        return Stream.iterate(
+                        list(new Filter(which, null, 10_000, 0)),
+                        page -> !page.isEmpty(),
+                        page -> list(new Filter(which, Place.of(page.getLast()), 10_000, 0)))
+                .flatMap(List::stream);
     }
 
     /// How many rows there are whose last time is at most `until`.
@@ -211,6 +245,9 @@ public interface DeadLetterStore {
         MARKED_BEFORE,
         GONE
     }
+
+    /// @param interval counted from 0, which begins in 1970
+    record IntervalCount(String station, String cause, long interval, long count) {}
 
     /// A group that a row names.
     record Mark(long id, String group) {}

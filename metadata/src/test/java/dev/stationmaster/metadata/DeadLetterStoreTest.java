@@ -81,6 +81,25 @@ class DeadLetterStoreTest {
     }
 
     @Test
+    void countsTheRowsOfEachCauseByIntervalWithoutDroppedOnes() {
+        assertThat(letters.oldestLastAt("")).isEmpty();
+        letters.add(poison("orders", 1, "billing", "boom", NOON));
+        letters.add(poison("orders", 2, "billing", "boom", NOON.plusMillis(59_999)));
+        letters.add(poison("orders", 3, "billing", "boom", NOON.plusSeconds(60)));
+        letters.add(refusal("mails", "invalid", NOON.minusSeconds(1)));
+        letters.drop(DeadLetterChoice.ofIds(List.of(letters.add(refusal("orders", "old", NOON.minusSeconds(600))))), 7);
+        long noon = NOON.getEpochSecond() / 60;
+
+        assertThat(letters.oldestLastAt("orders")).contains(NOON);
+        assertThat(letters.oldestLastAt("")).contains(NOON.minusSeconds(1));
+        assertThat(letters.countByInterval("orders", 60))
+                .containsExactlyInAnyOrder(
+                        new DeadLetterStore.IntervalCount("orders", "boom", noon, 2),
+                        new DeadLetterStore.IntervalCount("orders", "boom", noon + 1, 1));
+        assertThat(letters.countByInterval("", 60)).hasSize(3);
+    }
+
+    @Test
     void listsTheSequencesOfOldAndOfDroppedRowsByGroup() {
         letters.add(poison("orders", 1, "billing", "boom", NOON));
         letters.add(poison("orders", 1, "mail", "boom", NOON));

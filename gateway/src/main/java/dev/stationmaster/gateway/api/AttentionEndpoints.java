@@ -25,7 +25,11 @@ public final class AttentionEndpoints {
     public static final ApiEndpoint<AttentionView.Dismissal, DoneView> DISMISS = ApiEndpoint.post(
                     "/api/console/attention/dismiss",
                     new Permission.Write(RequestField.body("station")),
-                    AuditEvent.of("attention-dismiss", "Dismissed the {kind} warning", "station"))
+                    AuditEvent.of(
+                            "attention-dismiss",
+                            "Dismissed the {kind} warning{station? of station %s}{exchange? of exchange %s}"
+                                    + "{subject? for '%s'}",
+                            "station"))
             .summary("Hide a problem from all users until it occurs again; does nothing if it is not listed")
             .accepts(AttentionView.Dismissal.class)
             .returns(DoneView.class)

@@ -39,7 +39,9 @@ public final class BackupEndpoints {
             .means("Whether to leave out and name what cannot be copied, instead of failing");
 
     public static final ApiEndpoint<BackupRequest, Void> BACK_UP = ApiEndpoint.post(
-                    "/api/console/backup", ROOT, AuditEvent.of("backup-start", "Started a backup", "stations"))
+                    "/api/console/backup",
+                    ROOT,
+                    AuditEvent.of("backup-start", "Started a backup{stations? of station %s}", "stations"))
             .summary("Download a backup of the cluster or of some stations")
             .parameters(PARTIAL)
             .accepts(BackupRequest.class)

@@ -70,7 +70,10 @@ public final class CompatStationEndpoints {
     public static final ApiEndpoint<RequestForms.Purge, AnswerForms.Done> PURGE = ApiEndpoint.delete(
                     "/api/stations/purgeStation",
                     new Write(body("station_name")),
-                    AuditEvent.ofStation("station-purge", "Purged station {station_name}", "station_name"))
+                    AuditEvent.ofStation(
+                            "station-purge",
+                            "Purged station {station_name}{=purge_station,purge_dls,partitions_list}",
+                            "station_name"))
             .summary("Purge the messages or dead letters of a station")
             .accepts(RequestForms.Purge.class)
             .returns(AnswerForms.Done.class)
@@ -132,7 +135,9 @@ public final class CompatStationEndpoints {
                     "/api/stations/resendPoisonMessages",
                     new ChangeDeadLetters(bodyArray("poison_message_ids"), body("station_name")),
                     AuditEvent.ofStation(
-                            "dead-letter-resend", "Resent dead letters of station {station_name}", "station_name"))
+                            "dead-letter-resend",
+                            "Resent dead letters of station {station_name}{poison_message_ids? with ID %s}",
+                            "station_name"))
             .summary("Resend dead letters to the consumer groups that failed to process them")
             .accepts(RequestForms.Resend.class)
             .returns(AnswerForms.Done.class)
@@ -143,7 +148,7 @@ public final class CompatStationEndpoints {
                     new Write(body("station_name")),
                     AuditEvent.ofStation(
                             "dead-letter-drop",
-                            "Dropped {#dls_message_ids} dead letters of station {station_name}",
+                            "Dropped {response.dropped:dead letter} of station {station_name}",
                             "station_name"))
             .summary("Drop dead letters")
             .accepts(RequestForms.Drop.class)
@@ -155,7 +160,7 @@ public final class CompatStationEndpoints {
                     new Write(body("station_name")),
                     AuditEvent.ofStation(
                             "message-delete",
-                            "Deleted {#messages} messages from station {station_name}",
+                            "Deleted {response.deleted:message} from station {station_name}",
                             "station_name"))
             .summary("Delete individual messages from a station; missing ones are ignored")
             .accepts(RequestForms.RemoveMessages.class)
@@ -166,7 +171,9 @@ public final class CompatStationEndpoints {
                     "/api/stations/produce",
                     new Publish(body("station_name")),
                     AuditEvent.ofStation(
-                            "message-produce", "Produced messages to station {station_name}", "station_name"))
+                            "message-produce",
+                            "Produced messages to station {station_name}{=amount,partition_number}",
+                            "station_name"))
             .summary("Produce up to 1,000 copies of a message to a station")
             .acceptsPayload(RequestForms.ProduceMessage.class)
             .returns(AnswerForms.Done.class)

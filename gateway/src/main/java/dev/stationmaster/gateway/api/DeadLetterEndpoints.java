@@ -35,13 +35,15 @@ public final class DeadLetterEndpoints {
     public static final Parameter.Whole CAUSE_IDS = Parameter.whole("causeIds", 0, DeadLettersView.CAUSE_IDS_MAX)
             .or(DeadLettersView.CAUSE_IDS_MAX)
             .means("Maximum number of IDs listed for each cause, newest first");
+    public static final Parameter.Text TIMELINE =
+            Parameter.text("timeline").or("").means("`true` to count the dead letters of each cause over time");
     public static final Parameter.Whole ID = Parameter.whole("id", 0, Long.MAX_VALUE);
     public static final Parameter.Whole JOB = Parameter.whole("job", 0, Long.MAX_VALUE);
 
     public static final ApiEndpoint<Void, DeadLettersView> LIST = ApiEndpoint.get(
                     "/api/console/deadletters", new Read(query("station")))
             .summary("List dead letters, newest first, and their causes")
-            .parameters(STATION, GROUP, CAUSE, TEXT, AFTER, LIMIT, CAUSE_IDS)
+            .parameters(STATION, GROUP, CAUSE, TEXT, AFTER, LIMIT, CAUSE_IDS, TIMELINE)
             .returns(DeadLettersView.class)
             .errors(400);
 
@@ -57,7 +59,8 @@ public final class DeadLetterEndpoints {
                     new ChangeDeadLetters(bodyArray("ids"), body("station")),
                     AuditEvent.of(
                             "dead-letter-resend",
-                            "Resent {response.sent} dead letters{response.job? so far; a job resends the rest}",
+                            "Resent {response.sent:dead letter}{response.stations? of station %s}"
+                                    + "{response.job? so far; a job resends the rest}",
                             "station"))
             .summary("Resend dead letters to the consumer groups that failed to process them")
             .accepts(LetterSelection.class)
@@ -74,7 +77,7 @@ public final class DeadLetterEndpoints {
     public static final ApiEndpoint<DeadLettersView.Keeping, DoneView> SET_RETENTION = ApiEndpoint.post(
                     "/api/console/deadletters/retention",
                     MANAGE,
-                    AuditEvent.of("dead-letter-keep", "Set dead-letter retention to {hours} hours", ""))
+                    AuditEvent.of("dead-letter-keep", "Set dead-letter retention to {hours:hour}", ""))
             .summary("Set the retention of dead letters")
             .accepts(DeadLettersView.Keeping.class)
             .returns(DoneView.class)
@@ -83,7 +86,10 @@ public final class DeadLetterEndpoints {
     public static final ApiEndpoint<LetterSelection, DeadLettersView.Dropped> DROP = ApiEndpoint.post(
                     "/api/console/deadletters/drop",
                     new ChangeDeadLetters(bodyArray("ids"), body("station")),
-                    AuditEvent.of("dead-letter-drop", "Dropped {response.dropped} dead letters", "station"))
+                    AuditEvent.of(
+                            "dead-letter-drop",
+                            "Dropped {response.dropped:dead letter}{response.stations? of station %s}{group? for group %s}",
+                            "station"))
             .summary("Drop dead letters; can be undone for one hour")
             .accepts(LetterSelection.class)
             .returns(DeadLettersView.Dropped.class)

@@ -50,7 +50,9 @@ public final class GroupEndpoints {
                     new Write(bodyArray("groups", "station")),
                     AuditEvent.of(
                                     "group-reset",
-                                    "Reset group {groups.group} of station {groups.station} ({to}): {response.again} messages are redelivered, and {response.skipped} are skipped",
+                                    "Reset group {groups.group} of station {groups.station} ({to}{at? %s}"
+                                            + "{partition?, partition %s}): {response.again:message} to redeliver,"
+                                            + " {response.skipped:message} skipped",
                                     "")
                             .unless("dryRun"))
             .summary("Reset the position of consumer groups, or preview the reset")
@@ -68,7 +70,10 @@ public final class GroupEndpoints {
                     "/api/console/groups/{station}/{group}",
                     new Write(path("station")),
                     AuditEvent.ofStation(
-                            "group-edit", "Updated consumer group {group} on station {station}", "station"))
+                            "group-edit",
+                            "Updated consumer group {group} on station {station}"
+                                    + "{=paused,pausedUntilMillis,strict,orderBy,onDeadLetter,retryBackoff}",
+                            "station"))
             .summary("Pause or resume a consumer group, or change its order and retry settings")
             .accepts(GroupChange.class)
             .returns(DoneView.class)
@@ -116,7 +121,7 @@ public final class GroupEndpoints {
     public static final ApiEndpoint<Void, UndoneView> UNDO = ApiEndpoint.post(
                     "/api/console/undo/{id}",
                     new UndoChange(path("id")),
-                    AuditEvent.of("undo", "Undid change {id}", "id"))
+                    AuditEvent.of("undo", "Undid change {id}{response.what?: %s}", "id"))
             .summary("Undo a group reset, a dead-letter drop or a schema version activation")
             .parameters(ID)
             .returns(UndoneView.class)

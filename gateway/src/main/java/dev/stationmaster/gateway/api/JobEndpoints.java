@@ -44,7 +44,11 @@ public final class JobEndpoints {
     public static final ApiEndpoint<JobRequest, JobView> START = ApiEndpoint.post(
                     "/api/console/jobs",
                     new ChangeDeadLetters(bodyArray("ids"), body("station")),
-                    AuditEvent.of("job-start", "Started a job: {kind} {station}", "station")
+                    AuditEvent.of(
+                                    "job-start",
+                                    "Started a job to resend {response.total:dead letter}{response.station? of station %s}"
+                                            + "{=group,toStation}",
+                                    "station")
                             .unless("dryRun"))
             .summary("Start a job, or preview it with a dry run")
             .accepts(JobRequest.class)
@@ -68,7 +72,7 @@ public final class JobEndpoints {
     public static final ApiEndpoint<Void, JobView> CHANGE = ApiEndpoint.post(
                     "/api/console/jobs/{id}/{action}",
                     new ChangeJob(path("id")),
-                    AuditEvent.of("job-{action}", "Job {id}: {action}", "id"))
+                    AuditEvent.of("job-{action}", "Job {id}{response.station? on station %s}: {action}", "id"))
             .summary("Pause, resume or cancel a job")
             .parameters(ID, ACTION)
             .returns(JobView.class)

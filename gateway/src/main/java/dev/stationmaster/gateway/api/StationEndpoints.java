@@ -70,7 +70,10 @@ public final class StationEndpoints {
     public static final ApiEndpoint<StationDefaultsView.Update, StationDefaultsView> SET_DEFAULTS = ApiEndpoint.post(
                     "/api/console/station-defaults",
                     MANAGE,
-                    AuditEvent.of("station-defaults", "Changed the defaults of new stations", ""))
+                    AuditEvent.of(
+                            "station-defaults",
+                            "Changed the defaults of new stations{=retentionType,retentionValue,replicas}",
+                            ""))
             .summary("Set the default retention and replicas of new stations")
             .accepts(StationDefaultsView.Update.class)
             .returns(StationDefaultsView.class)
@@ -86,7 +89,11 @@ public final class StationEndpoints {
     public static final ApiEndpoint<StationChange, StationChange.Done> UPDATE = ApiEndpoint.post(
                     "/api/console/stations/{name}",
                     new ConfigureStations(path("name"), body("dlsStation")),
-                    AuditEvent.ofStation("station-edit", "Updated station {name}", "name")
+                    AuditEvent.ofStation(
+                                    "station-edit",
+                                    "Updated station {name}{=retentionType,retentionValue,idempotencyWindowMillis,"
+                                            + "dlsPoison,dlsSchemaverse,dlsStation,addTags,removeTags,recording,replicas}",
+                                    "name")
                             .unless("dryRun"))
             .summary("Update a station, or preview which messages the update would delete")
             .accepts(StationChange.class)
@@ -104,7 +111,8 @@ public final class StationEndpoints {
     public static final ApiEndpoint<Void, PurgedView> PURGE = ApiEndpoint.post(
                     "/api/console/stations/{name}/purge",
                     new Write(path("name")),
-                    AuditEvent.ofStation("station-purge", "Purged station {name}", "name"))
+                    AuditEvent.ofStation(
+                            "station-purge", "Purged station {name}: {response.purged:message} deleted", "name"))
             .summary("Purge all messages from a station")
             .returns(PurgedView.class)
             .errors(404, 406);
@@ -125,7 +133,11 @@ public final class StationEndpoints {
     public static final ApiEndpoint<StreamChange, StreamChange.Done> UPDATE_LIMITS = ApiEndpoint.post(
                     "/api/console/stations/{name}/limits",
                     new Write(path("name")),
-                    AuditEvent.ofStation("stream-edit", "Updated the limits or replicas of {name}", "name")
+                    AuditEvent.ofStation(
+                                    "stream-edit",
+                                    "Updated the limits or replicas of {name}{=maxAgeMillis,maxBytes,maxMessages,"
+                                            + "maxMessagesPerSubject,maxMessageBytes,replicas}",
+                                    "name")
                             .unless("dryRun"))
             .summary("Update the limits and replicas of a NATS stream, or preview which messages that would delete")
             .accepts(StreamChange.class)

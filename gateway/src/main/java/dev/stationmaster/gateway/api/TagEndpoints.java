@@ -46,7 +46,11 @@ public final class TagEndpoints {
     public static final ApiEndpoint<RequestForms.UpdateTags, TagForm[]> UPDATE = ApiEndpoint.put(
                     "/api/tags/updateTagsForEntity",
                     new ChangeTags(body("entity_type"), body("entity_name")),
-                    AuditEvent.of("tag-edit", "Changed the tags of {entity_type} {entity_name}", "entity_name"))
+                    AuditEvent.of(
+                            "tag-edit",
+                            "Changed the tags of {entity_type} {entity_name}{tags_to_add.name?; added %s}"
+                                    + "{tags_to_remove?; removed %s}",
+                            "entity_name"))
             .summary("Add and remove the tags of a station, schema or user")
             .accepts(RequestForms.UpdateTags.class)
             .returns(TagForm[].class)

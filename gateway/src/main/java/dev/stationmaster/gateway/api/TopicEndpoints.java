@@ -59,7 +59,10 @@ public final class TopicEndpoints {
     public static final ApiEndpoint<ClearRetained, ClearRetained.Result> CLEAR = ApiEndpoint.post(
                     "/api/console/topics/retained/clear",
                     AUTHENTICATED,
-                    AuditEvent.of("retained-clear", "Cleared the retained messages of '{filter}'", "filter")
+                    AuditEvent.of(
+                                    "retained-clear",
+                                    "Cleared the retained messages of '{filter}': {response.cleared:topic}",
+                                    "filter")
                             .unless("dryRun"))
             .summary("Clear up to 10,000 retained messages that match an MQTT filter; subscribers are not notified")
             .accepts(ClearRetained.class)

@@ -7,12 +7,16 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Fills the templates of an [AuditEvent] with the fields of one request.
 ///
 /// @param fields returns the values of a field, and none if the request lacks it
 record AuditTemplate(AuditEvent event, Function<String, List<String>> fields) {
-    private static final Pattern FIELD = Pattern.compile("\\{(#?)([A-Za-z_.]+)(?:\\?([^}]*))?}");
+    private static final Pattern FIELD = Pattern.compile("\\{([#=]?)([A-Za-z_.,]+)(?:\\?([^}]*)|:([^}]*))?}");
+    private static final String UNKNOWN_NUMBER = "an unknown number of";
+    private static final int VALUES_MAX = 20;
     private static final int VALUE_LENGTH_MAX = 100;
 
     /// The entry for one target.
@@ -42,18 +46,35 @@ record AuditTemplate(AuditEvent event, Function<String, List<String>> fields) {
 
     private String value(MatchResult field, String target) {
         String name = field.group(2);
+        if (field.group(1).equals("=")) {
+            return settings(name);
+        }
+        List<String> values = fields.apply(name);
+        if (field.group(1).equals("#")) {
+            return String.valueOf(values.size());
+        }
+        String text = name.equals(event.target()) ? target : join(values);
         if (field.group(3) != null) {
-            List<String> values = fields.apply(name);
-            boolean isSet = name.startsWith(AuditEvent.RESPONSE) ? !values.isEmpty() : values.contains("true");
-            return isSet ? field.group(3) : "";
+            boolean isFlag = !field.group(3).contains("%s");
+            return text.isEmpty() || (isFlag && text.equals("false"))
+                    ? ""
+                    : field.group(3).replace("%s", text);
         }
-        if (!field.group(1).isEmpty()) {
-            return String.valueOf(fields.apply(name).size());
-        }
-        if (name.startsWith(AuditEvent.RESPONSE) && fields.apply(name).isEmpty()) {
-            return "an unknown number of";
-        }
-        return name.equals(event.target()) ? target : truncate(String.join(", ", fields.apply(name)));
+        String value = name.startsWith(AuditEvent.RESPONSE) && values.isEmpty() ? UNKNOWN_NUMBER : text;
+        return field.group(4) == null ? value : value + " " + field.group(4) + (value.equals("1") ? "" : "s");
+    }
+
+    private String settings(String names) {
+        String settings = Stream.of(names.split(","))
+                .filter(name -> !fields.apply(name).isEmpty())
+                .map(name -> name + "=" + join(fields.apply(name)))
+                .collect(Collectors.joining("; "));
+        return settings.isEmpty() ? "" : ": " + settings;
+    }
+
+    private static String join(List<String> values) {
+        return values.stream().limit(VALUES_MAX).map(AuditTemplate::truncate).collect(Collectors.joining(", "))
+                + (values.size() > VALUES_MAX ? " and " + (values.size() - VALUES_MAX) + " more" : "");
     }
 
     private static String truncate(String value) {

@@ -342,6 +342,17 @@ public record DeadLettersView(
     /// @param outcome `expired`, `refused` or `given up`
     public record Delivery(String group, long atMillis, String client, String outcome) {}
 
+    /// The stored dead letters of a cause by the time of their last failure. All causes of a response have the same
+    /// steps.
+    ///
+    /// @param lastStepMillis when the newest step begins, since 1970
+    /// @param counts for each step, oldest first
+    public record CauseTimeline(long lastStepMillis, long stepMillis, List<Long> counts) {
+        public CauseTimeline {
+            counts = List.copyOf(counts);
+        }
+    }
+
     /// Dead letters alike: the reason with its numbers and ids taken out.
     ///
     /// @param cause `""` where deliveries ran out
@@ -350,6 +361,7 @@ public record DeadLettersView(
     /// @param groups that failed the newest one
     /// @param deliveries of the newest one; null when not recorded
     /// @param maxId limits a [LetterSelection] to those counted; null from a gateway of an earlier release
+    /// @param timeline null unless it was requested and could be read
     public record Cause(
             String station,
             String cause,
@@ -359,7 +371,8 @@ public record DeadLettersView(
             List<String> groups,
             @Nullable Integer deliveries,
             long lastMillis,
-            @Nullable Long maxId) {
+            @Nullable Long maxId,
+            @Nullable CauseTimeline timeline) {
         public Cause {
             // A gateway of an earlier release may omit them.
             ids = List.copyOf(Objects.requireNonNullElse(ids, List.of()));
@@ -376,6 +389,20 @@ public record DeadLettersView(
                 @Nullable Integer deliveries,
                 long lastMillis) {
             this(station, cause, count, ids, newest, groups, deliveries, lastMillis, null);
+        }
+
+        /// A cause without `timeline`.
+        public Cause(
+                String station,
+                String cause,
+                long count,
+                List<Long> ids,
+                long newest,
+                List<String> groups,
+                @Nullable Integer deliveries,
+                long lastMillis,
+                @Nullable Long maxId) {
+            this(station, cause, count, ids, newest, groups, deliveries, lastMillis, maxId, null);
         }
 
         /// A cause without `ids`.
@@ -415,6 +442,7 @@ public record DeadLettersView(
             private @Nullable Integer deliveries;
             private long lastMillis;
             private @Nullable Long maxId;
+            private @Nullable CauseTimeline timeline;
 
             private Builder() {}
 
@@ -463,8 +491,13 @@ public record DeadLettersView(
                 return this;
             }
 
+            public Builder timeline(@Nullable CauseTimeline value) {
+                timeline = value;
+                return this;
+            }
+
             public Cause build() {
-                return new Cause(station, cause, count, ids, newest, groups, deliveries, lastMillis, maxId);
+                return new Cause(station, cause, count, ids, newest, groups, deliveries, lastMillis, maxId, timeline);
             }
         }
     }

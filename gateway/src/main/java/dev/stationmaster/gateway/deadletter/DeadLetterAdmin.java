@@ -64,6 +64,7 @@ public final class DeadLetterAdmin implements TakesBack {
     private final MetadataStores metadata;
     private final Jobs jobs;
     private final Optional<DeadLetterEndRecorder> drops;
+    private final CauseTimelines timelines = new CauseTimelines();
     private final LongAdder dropped = new LongAdder();
     private volatile Counts counts = new Counts(System.nanoTime() - COUNTS_FRESH_NANOS, Optional.empty());
 
@@ -96,6 +97,12 @@ public final class DeadLetterAdmin implements TakesBack {
     /// @param after `next` of the page before, `""` for the first
     /// @param causeIdsMax how many ids each cause lists at most
     public DeadLettersView list(LetterSelection selection, String after, int limit, int causeIdsMax) {
+        return list(selection, after, limit, causeIdsMax, false);
+    }
+
+    /// @param hasTimelines whether each cause is also counted over time
+    public DeadLettersView list(
+            LetterSelection selection, String after, int limit, int causeIdsMax, boolean hasTimelines) {
         DeadLetterStore store = metadata.deadLetters();
         DeadLetterChoice which = Choices.of(selection);
         int rows = Math.clamp(limit, 1, LIST_MAX);
@@ -104,8 +111,9 @@ public final class DeadLetterAdmin implements TakesBack {
         List<DeadLetter> page = found.subList(0, Math.min(rows, found.size()));
         boolean isLast = found.size() <= rows;
         Duration retention = RowRetention.of(metadata.settings()).deadLetters();
-        List<DeadLettersView.Cause> causes =
-                after.isEmpty() && which.cause() == null ? causeViews(which.station(), causeIdsMax) : List.of();
+        List<DeadLettersView.Cause> causes = after.isEmpty() && which.cause() == null
+                ? causeViews(which.station(), causeIdsMax, hasTimelines)
+                : List.of();
         return new DeadLettersView(
                 page.stream().map(row -> view(row, retention)).toList(),
                 causes,
@@ -114,12 +122,19 @@ public final class DeadLetterAdmin implements TakesBack {
                 retention.toHours());
     }
 
-    private List<DeadLettersView.Cause> causeViews(String station, int idsMax) {
+    private List<DeadLettersView.Cause> causeViews(String station, int idsMax, boolean hasTimelines) {
         List<DeadLetterStore.Cause> causes = causes(station);
         Map<DeadLetterStore.Cause, List<Long>> ids =
                 idsMax == 0 ? Map.of() : metadata.deadLetters().newestIds(causes, idsMax);
+        long total = causes.stream().mapToLong(DeadLetterStore.Cause::count).sum();
+        Map<CauseTimelines.Key, DeadLettersView.CauseTimeline> overTime = hasTimelines && total > 0
+                ? timelines.read(metadata.deadLetters(), station, total, Instant.now())
+                : Map.of();
         return causes.stream()
-                .map(cause -> view(cause, ids.getOrDefault(cause, List.of())))
+                .map(cause -> view(
+                        cause,
+                        ids.getOrDefault(cause, List.of()),
+                        overTime.get(new CauseTimelines.Key(cause.station(), cause.cause()))))
                 .toList();
     }
 
@@ -193,7 +208,8 @@ public final class DeadLetterAdmin implements TakesBack {
         return new Refusal(Refusal.Kind.UNKNOWN, "SM-DEAD-LETTER-UNKNOWN", "Dead letter " + id + " not found");
     }
 
-    private static DeadLettersView.Cause view(DeadLetterStore.Cause cause, List<Long> ids) {
+    private static DeadLettersView.Cause view(
+            DeadLetterStore.Cause cause, List<Long> ids, DeadLettersView.@Nullable CauseTimeline timeline) {
         return DeadLettersView.Cause.builder()
                 .station(cause.station())
                 .cause(cause.cause())
@@ -204,6 +220,7 @@ public final class DeadLetterAdmin implements TakesBack {
                 .deliveries(cause.deliveries() == 0 ? null : cause.deliveries())
                 .lastMillis(cause.lastAt().toEpochMilli())
                 .maxId(cause.maxId())
+                .timeline(timeline)
                 .build();
     }
 
@@ -297,6 +314,19 @@ public final class DeadLetterAdmin implements TakesBack {
         metadata.settings().put(RowRetention.DEAD_LETTER_HOURS, hours.toString());
     }
 
+    /// The stations of the selected dead letters, sorted.
+    ///
+    /// @throws Refusal `INVALID`
+    public List<String> stations(LetterSelection which) {
+        DeadLetterChoice chosen = Choices.named(which);
+        return chosen.ids().isEmpty()
+                ? List.of(chosen.station())
+                : metadata.deadLetters().stations(chosen.ids()).values().stream()
+                        .distinct()
+                        .sorted()
+                        .toList();
+    }
+
     /// Takes dead letters away; for an hour they can be had again.
     public DeadLettersView.Dropped drop(LetterSelection which, String user) {
         DeadLetterChoice chosen = Choices.named(which);
@@ -307,9 +337,12 @@ public final class DeadLetterAdmin implements TakesBack {
     }
 
     /// Drops only those that belong to the station and are of this kind.
-    public void drop(String station, DeadLetter.Kind kind, List<Long> ids, String user) {
+    ///
+    /// @return how many were dropped
+    public long drop(String station, DeadLetter.Kind kind, List<Long> ids, String user) {
         DeadLetterChoice named = DeadLetterChoice.ofIds(ids);
-        drop(new DeadLetterChoice(named.ids(), station, 0, kind, "", null, ""), user);
+        return drop(new DeadLetterChoice(named.ids(), station, 0, kind, "", null, ""), user)
+                .dropped();
     }
 
     private DeadLettersView.Dropped drop(DeadLetterChoice which, String user) {

@@ -1,9 +1,15 @@
 package dev.stationmaster.gateway.endpoint;
 
-/// The audit log entry that an [ApiEndpoint] writes. `action` and `message` are templates: `{field}` is a path or
-/// declared query parameter or a member of the body, `{#field}` is the length of an array, and `{field?text}` is the
-/// text if the field is `true`. `{array.field}` lists a member of an array's items, and `{response.field}` is a number
-/// in the response, whose `?text` needs only a value.
+/// The audit log entry that an [ApiEndpoint] writes. `action` and `message` are templates. A field is a path or
+/// declared query parameter or a member of the body; `array.field` is a member of an array's items, and
+/// `response.field` is a result.
+///
+/// - `{field}`: its values
+/// - `{#field}`: the length of an array
+/// - `{field:noun}`: a number with its noun, in the singular or plural
+/// - `{field?text}`: the text if the field is neither missing, empty nor `false`, with `%s` for its values
+/// - `{=one,other}`: a colon, and the names and values of those fields that are present
+///
 /// Only named fields are read, so payloads and passwords never reach the log.
 ///
 /// @param action stable identifier for programs

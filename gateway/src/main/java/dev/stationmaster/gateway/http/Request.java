@@ -3,6 +3,8 @@ package dev.stationmaster.gateway.http;
 import dev.stationmaster.gateway.endpoint.ParameterSource;
 import java.io.InputStream;
 import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,6 +15,7 @@ public final class Request implements ParameterSource {
     private final byte[] body;
     private final InputStream stream;
     private final Presence presence;
+    private final Map<String, List<String>> attributes = new HashMap<>();
 
     Request(Head head, Verdict.Admitted admitted, byte[] body, InputStream stream, Presence presence) {
         this.head = head;
@@ -44,6 +47,11 @@ public final class Request implements ParameterSource {
                         InputStream.nullInputStream(),
                         new Presence()))
                 : Optional.empty();
+    }
+
+    /// Values that the handler passes to its site. Mutable.
+    public Map<String, List<String>> attributes() {
+        return attributes;
     }
 
     public Head head() {

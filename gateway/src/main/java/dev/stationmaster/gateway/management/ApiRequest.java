@@ -1,8 +1,10 @@
 package dev.stationmaster.gateway.management;
 
 import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.gateway.endpoint.ParameterSource;
 import dev.stationmaster.gateway.http.Request;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -50,6 +52,14 @@ public final class ApiRequest<B> implements ParameterSource {
     B compatBody(String... required) {
         json(required);
         return body();
+    }
+
+    /// Sets `{response.NAME}` of the audit event to a result that the response does not contain.
+    void audit(String name, List<?> values) {
+        http.attributes()
+                .put(
+                        AuditEvent.RESPONSE + name,
+                        values.stream().map(String::valueOf).toList());
     }
 
     String user() {

@@ -60,8 +60,9 @@ public final class CompatMessageRoutes {
                 .map(id -> new MessagePlace(
                         Math.max(1, Objects.requireNonNullElse(id.partitionNumber(), 1)), id.messageSeq()))
                 .toList();
-        List<MessagePlace> remaining =
-                removal.delete(body.stationName(), places).left();
+        DeleteMessages.Done done = removal.delete(body.stationName(), places);
+        request.audit("deleted", List.of(done.deleted()));
+        List<MessagePlace> remaining = done.left();
         if (!remaining.isEmpty()) {
             // Reported as a timeout, so that the audit log records the partial deletion.
             throw new Refusal(

@@ -228,14 +228,14 @@ public final class CompatStationRoutes {
         List<Long> ids = Bodies.numbers(body, "dls_message_ids");
         String type = Bodies.text(body, "dls_type");
         String user = request.user();
-        switch (type) {
+        long dropped = switch (type) {
             case "poison" -> deadLetters.drop(station, DeadLetter.Kind.POISON, ids, user);
             case "schema" -> deadLetters.drop(station, DeadLetter.Kind.SCHEMA, ids, user);
-            case "functions" -> {
-                // There are none.
-            }
+            // There are none.
+            case "functions" -> 0;
             default -> throw Refusal.invalid("dls_type is \"" + type + "\" (expected: poison, schema or functions)");
-        }
+        };
+        request.audit("dropped", List.of(dropped));
         return new AnswerForms.Done();
     }
 

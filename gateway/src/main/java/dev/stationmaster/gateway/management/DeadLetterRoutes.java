@@ -25,10 +25,11 @@ public final class DeadLetterRoutes {
         router.add(
                 DeadLetterEndpoints.GET,
                 request -> deadLetters.whole(DeadLetterEndpoints.ID.of(request), messages::fields));
-        router.add(DeadLetterEndpoints.RESEND, request -> deadLetters.resend(request.body(), request.user()));
+        router.add(
+                DeadLetterEndpoints.RESEND, request -> deadLetters.resend(auditedSelection(request), request.user()));
         router.add(DeadLetterEndpoints.GET_RESEND, request -> deadLetters.resent(DeadLetterEndpoints.JOB.of(request)));
         router.add(DeadLetterEndpoints.SET_RETENTION, this::setRetention);
-        router.add(DeadLetterEndpoints.DROP, request -> deadLetters.drop(request.body(), request.user()));
+        router.add(DeadLetterEndpoints.DROP, request -> deadLetters.drop(auditedSelection(request), request.user()));
         router.add(DeadLetterEndpoints.COMPARE, request -> fixes.compare(DeadLetterEndpoints.ID.of(request)));
         router.add(DeadLetterEndpoints.PREVIEW, request -> fixes.preview(request.body()));
     }
@@ -44,7 +45,15 @@ public final class DeadLetterRoutes {
                 which,
                 DeadLetterEndpoints.AFTER.of(request),
                 DeadLetterEndpoints.LIMIT.countOf(request),
-                DeadLetterEndpoints.CAUSE_IDS.countOf(request));
+                DeadLetterEndpoints.CAUSE_IDS.countOf(request),
+                DeadLetterEndpoints.TIMELINE.of(request).equals("true"));
+    }
+
+    /// IDs do not say which stations they belong to, and their rows may be gone after the change.
+    private LetterSelection auditedSelection(ApiRequest<LetterSelection> request) {
+        LetterSelection which = request.body();
+        request.audit("stations", deadLetters.stations(which));
+        return which;
     }
 
     private DoneView setRetention(ApiRequest<DeadLettersView.Keeping> request) {

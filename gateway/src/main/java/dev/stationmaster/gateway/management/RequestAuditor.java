@@ -51,6 +51,10 @@ final class RequestAuditor {
             Request request, ApiEndpoint<?, ?> endpoint, Response response) {
         JsonNode[] body = new JsonNode[1];
         return name -> {
+            List<String> result = request.attributes().get(name);
+            if (result != null) {
+                return result;
+            }
             if (name.startsWith(AuditEvent.RESPONSE)) {
                 return response.body() instanceof Response.Body.Bytes(byte[] bytes)
                         ? values(parse(bytes), name.substring(AuditEvent.RESPONSE.length()))

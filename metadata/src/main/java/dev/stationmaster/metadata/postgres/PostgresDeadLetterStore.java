@@ -322,6 +322,27 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
     }
 
     @Override
+    public Optional<Instant> oldestLastAt(String station) {
+        DeadLetterChoice which = DeadLetterChoice.ofStation(station);
+        String sql = "select d.last_at from dead_letters d" + where(which) + " order by d.last_at limit 1";
+        return database.call(handle -> bind(handle.createQuery(sql), which)
+                .map((row, context) -> row.getTimestamp("last_at").toInstant())
+                .findOne());
+    }
+
+    @Override
+    public List<IntervalCount> countByInterval(String station, long intervalSeconds) {
+        DeadLetterChoice which = DeadLetterChoice.ofStation(station);
+        String sql = "select d.station, d.cause, cast(floor(date_part('epoch', d.last_at) / :seconds) as bigint),"
+                + " count(*) from dead_letters d" + where(which) + " group by 1, 2, 3";
+        return database.call(handle -> bind(handle.createQuery(sql), which)
+                .bind("seconds", intervalSeconds)
+                .map((row, context) ->
+                        new IntervalCount(row.getString(1), row.getString(2), row.getLong(3), row.getLong(4)))
+                .list());
+    }
+
+    @Override
     public long count(DeadLetterChoice which, Instant until) {
         return database.call(handle -> bind(
                         handle.createQuery(

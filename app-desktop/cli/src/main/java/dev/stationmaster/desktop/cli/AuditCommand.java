@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.api.JobEndpoints;
 import dev.stationmaster.gateway.contract.ActivityView;
@@ -39,6 +40,7 @@ final class AuditCommand implements Callable<Integer> {
     public Integer call() {
         TypedValues.requireAtLeast("--limit", limit, 1);
         try (ApiClient api = remote.connect()) {
+            QueueArgument.loadLabels(api, remote);
             ActivityView first = page(api, Long.MAX_VALUE);
             if (!remote.json()) {
                 Output.stdout().printf(FORM, "TIME", "USER", "ADDRESS", "ACTION");
@@ -79,7 +81,7 @@ final class AuditCommand implements Callable<Integer> {
                             Instant.ofEpochSecond(entry.atMillis() / 1000),
                             entry.user(),
                             entry.address(),
-                            entry.message());
+                            StationName.inText(entry.message()));
         }
     }
 }

@@ -91,8 +91,8 @@ final class ConnectionLines {
         for (ConnectionRoles.Member member : row.roles().members()) {
             lines.add(DETAIL.formatted(
                     "Member",
-                    orDash(member.name()) + " of group " + member.group() + " on "
-                            + StationName.queueLabel(member.station())));
+                    StationName.inText(orDash(member.name())) + " of group " + StationName.inText(member.group())
+                            + " on " + StationName.queueLabel(member.station())));
         }
         List<ConnectionsView.Subscription> subscriptions =
                 row.subscriptionList() == null ? List.of() : row.subscriptionList();

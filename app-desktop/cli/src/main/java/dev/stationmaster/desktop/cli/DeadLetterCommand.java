@@ -52,7 +52,11 @@ final class DeadLetterCommand extends CommandGroup {
                 description = "Select dead letters of this station.")
         private @Nullable String station;
 
-        @Option(names = "--group", paramLabel = "NAME", description = "Select dead letters of this consumer group.")
+        @Option(
+                names = "--group",
+                paramLabel = "NAME",
+                converter = GroupArgument.class,
+                description = "Select dead letters of this consumer group.")
         private @Nullable String group;
 
         @Option(
@@ -150,7 +154,7 @@ final class DeadLetterCommand extends CommandGroup {
             List<Long> ids = new ArrayList<>();
             String after = "";
             while (after != null) {
-                DeadLettersView page = api.deadLetters(selection, after, EXPORT_PAGE);
+                DeadLettersView page = api.deadLetters(selection, after, EXPORT_PAGE, 0);
                 page.deadLetters().forEach(letter -> ids.add(letter.id()));
                 after = page.next();
             }
@@ -499,7 +503,7 @@ final class DeadLetterCommand extends CommandGroup {
                 out,
                 "Deliveries",
                 letter.deliveries() == null ? "unknown" : letter.deliveries().toString());
-        field(out, "Producer", letter.producer());
+        field(out, "Producer", StationName.inText(letter.producer()));
         field(out, "First failure", TypedValues.formatTime(letter.firstMillis()));
         field(out, "Last failure", TypedValues.formatTime(letter.lastMillis()));
         field(out, "Expires", TypedValues.formatTime(letter.expiresMillis()));
@@ -514,8 +518,8 @@ final class DeadLetterCommand extends CommandGroup {
                 .forEach(delivery -> field(
                         out,
                         "Delivered",
-                        TypedValues.formatTime(delivery.atMillis()) + " to " + delivery.group() + " "
-                                + delivery.client() + ": " + delivery.outcome()));
+                        TypedValues.formatTime(delivery.atMillis()) + " to " + StationName.inText(delivery.group())
+                                + " " + delivery.client() + ": " + delivery.outcome()));
         for (AmqpProperties.Row row : MessagesView.headerRows(whole.headers(), letter.amqp())) {
             field(
                     out,
@@ -553,7 +557,7 @@ final class DeadLetterCommand extends CommandGroup {
                     StationName.queueLabel(letter.station()),
                     partition(letter, "-"),
                     letter.sequence(),
-                    String.join(",", letter.groups()),
+                    StationName.inText(String.join(",", letter.groups())),
                     TypedValues.formatTime(letter.lastMillis()),
                     letter.reason().isEmpty() ? "max deliveries reached" : letter.reason());
         }

@@ -30,7 +30,7 @@ final class GroupCommand extends CommandGroup {
 
     /// Which group of which station.
     static final class Which {
-        @Parameters(paramLabel = "GROUP", description = "Consumer group name.")
+        @Parameters(paramLabel = "GROUP", converter = GroupArgument.class, description = "Consumer group name.")
         @SuppressWarnings("NullAway.Init") // picocli sets it
         private String group;
 
@@ -147,7 +147,12 @@ final class GroupCommand extends CommandGroup {
             description = "Move consumer groups to another position. 'group undo' can revert this for up to one hour.")
     int reset(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "GROUP", arity = "1..*", description = "Consumer group name.") List<String> groups,
+            @Parameters(
+                            paramLabel = "GROUP",
+                            converter = GroupArgument.class,
+                            arity = "1..*",
+                            description = "Consumer group name.")
+                    List<String> groups,
             @Option(
                             names = "--station",
                             paramLabel = "NAME",

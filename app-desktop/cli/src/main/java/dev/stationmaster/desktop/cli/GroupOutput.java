@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// The lines that `group ls` and `group info` print.
 final class GroupOutput {
     private static final String GROUP_ROW = "%-24s %-24s %7s %12s %8s %-18s %-22s %s";
-    private static final String PARTITION_ROW = "%-9s %12s %14s %14s %10s %12s";
+    private static final String PARTITION_ROW = "%-9s %12s %14s %14s %14s %12s";
     private static final String LEDGER_ROW = "  %-30s %12s";
-    private static final String MEMBER_ROW = "%-28s %-12s %9s %9s %8s %8s";
+    private static final String MEMBER_ROW = "%-28s %-12s %9s %9s %14s %8s";
     private static final String KEY_ROW = "%-32s %9s %9s %12s %8s  %s";
 
     private GroupOutput() {}
@@ -100,7 +100,7 @@ final class GroupOutput {
                 GROUP_ROW.formatted("GROUP", "STATION", "MEMBERS", "LAG", "OLDEST", "TREND", "CAUGHT UP IN", "STATUS"));
         for (GroupsView.Row row : view.groups()) {
             lines.add(GROUP_ROW.formatted(
-                    row.group(),
+                    StationName.inText(row.group()),
                     StationName.queueLabel(row.station()),
                     row.members(),
                     lag(row),
@@ -124,7 +124,7 @@ final class GroupOutput {
             lines.add("Warning: no response from " + (numbers.size() == 1 ? "partition " : "partitions ")
                     + String.join(", ", numbers) + ". Totals may be incomplete.");
         }
-        lines.add(field("Group:", row.group()));
+        lines.add(field("Group:", StationName.inText(row.group())));
         lines.add(field("Station:", StationName.queueLabel(row.station())));
         lines.add(field("Status:", GroupWords.status(row.diagnosis(), nowMillis)));
         lines.add(field("Lag:", lag(row) + ", " + GroupWords.outlook(row)));
@@ -155,10 +155,10 @@ final class GroupOutput {
             lines.addAll(blockedKeys(view.blockedKeys(), nowMillis));
         }
         lines.add("");
-        lines.add(MEMBER_ROW.formatted("MEMBER", "CLIENT", "LAST PULL", "LAST ACK", "UNACKED", "ACK TIME"));
+        lines.add(MEMBER_ROW.formatted("MEMBER", "CLIENT", "LAST PULL", "LAST ACK", "UNACKNOWLEDGED", "ACK TIME"));
         for (GroupView.Member member : view.members()) {
             lines.add(MEMBER_ROW.formatted(
-                    member.names() + (member.active() ? "" : " (disconnected)"),
+                    StationName.inText(member.names()) + (member.active() ? "" : " (disconnected)"),
                     member.client(),
                     ago(member.lastPullMillis(), nowMillis),
                     ago(member.lastAckMillis(), nowMillis),
@@ -177,7 +177,7 @@ final class GroupOutput {
                 LEDGER_ROW.formatted("offered", ledger.offered()),
                 LEDGER_ROW.formatted("= acknowledged", ledger.acknowledged()),
                 LEDGER_ROW.formatted("+ waiting", ledger.waiting()),
-                LEDGER_ROW.formatted("+ in flight", ledger.inFlight()),
+                LEDGER_ROW.formatted("+ unacknowledged", ledger.inFlight()),
                 LEDGER_ROW.formatted("+ dead-lettered", ledger.deadLettered())));
         DispositionText.deadLetterEnds(ledger)
                 .forEach(end -> lines.add(LEDGER_ROW.formatted("    " + end.label(), end.messages())));
@@ -207,7 +207,7 @@ final class GroupOutput {
                             partition.undelivered()));
         }
         List<String> lines = new ArrayList<>(List.of(PARTITION_ROW.formatted(
-                "PARTITION", "ACK FLOOR", "LAST DELIVERED", "LAST SEQUENCE", "UNACKED", "UNDELIVERED")));
+                "PARTITION", "ACK FLOOR", "LAST DELIVERED", "LAST SEQUENCE", "UNACKNOWLEDGED", "WAITING")));
         lines.addAll(rows.values());
         return lines;
     }

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.contract.StreamMove;
@@ -26,6 +27,7 @@ final class MovesCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ApiClient api = remote.connect()) {
+            QueueArgument.loadLabels(api, remote);
             MovesView view = api.send(ScaleEndpoints.LIST_MOVES.call().queryIfSet(ScaleEndpoints.FAILED, "true"));
             remote.report(view, view.moves().isEmpty() ? List.of("No moves are in progress.") : table(view.moves()));
         }
@@ -41,7 +43,7 @@ final class MovesCommand implements Callable<Integer> {
         for (StreamMove move : moves) {
             String name = move.station().isEmpty()
                     ? StationsReply.STREAM + move.stream()
-                    : move.station() + "/" + move.partition();
+                    : StationName.queueLabel(move.station()) + "/" + move.partition();
             String copied = size(move.bytesCopied())
                     + (move.bytesTotal() < 0 ? "" : " of " + size(move.bytesTotal()))
                     + (move.problem().isEmpty() ? "" : "  " + move.problem());

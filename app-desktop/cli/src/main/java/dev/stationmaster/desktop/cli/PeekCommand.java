@@ -28,6 +28,7 @@ final class PeekCommand implements Callable<Integer> {
     @Option(
             names = "--group",
             paramLabel = "GROUP",
+            converter = GroupArgument.class,
             description = "Print only messages that this group has not acknowledged (default: all stored messages).")
     private @Nullable String group;
 

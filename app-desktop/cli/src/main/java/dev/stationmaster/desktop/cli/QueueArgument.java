@@ -7,9 +7,9 @@ import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.engine.contract.QueueName;
 import dev.stationmaster.gateway.api.StationEndpoints;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ITypeConverter;
@@ -30,7 +30,7 @@ final class QueueArgument implements ITypeConverter<String> {
         return value;
     }
 
-    /// Replaces the names of queues by those of their stations, before the command runs.
+    /// Replaces the names of queues and MQTT sessions by those of their stations and groups, before the command runs.
     static void resolveAll(ParseResult parsed) {
         ParseResult last = parsed;
         while (last.hasSubcommand()) {
@@ -39,11 +39,15 @@ final class QueueArgument implements ITypeConverter<String> {
         List<QueueName> resolved = new ArrayList<>();
         for (CommandSpec mixin : last.commandSpec().mixins().values()) {
             if (mixin.userObject() instanceof Remote remote) {
-                last.matchedArgs().stream()
-                        .distinct()
-                        .filter(argument ->
-                                Arrays.stream(argument.converters()).anyMatch(QueueArgument.class::isInstance))
-                        .forEach(argument -> resolve(argument, remote, resolved));
+                for (ArgSpec argument : last.matchedArgs().stream().distinct().toList()) {
+                    for (ITypeConverter<?> converter : argument.converters()) {
+                        if (converter instanceof QueueArgument) {
+                            replace(argument, name -> station(name, remote, resolved));
+                        } else if (converter instanceof GroupArgument) {
+                            replace(argument, name -> GroupArgument.group(name, remote));
+                        }
+                    }
+                }
             }
         }
         StationName.setQueues(resolved);
@@ -57,14 +61,13 @@ final class QueueArgument implements ITypeConverter<String> {
         return station;
     }
 
-    private static void resolve(ArgSpec argument, Remote remote, List<QueueName> resolved) {
+    private static void replace(ArgSpec argument, UnaryOperator<String> resolver) {
         Object value = argument.getValue();
         if (value instanceof List<?> names) {
-            argument.setValue(names.stream()
-                    .map(name -> station(name.toString(), remote, resolved))
-                    .collect(Collectors.toList()));
+            argument.setValue(
+                    names.stream().map(name -> resolver.apply(name.toString())).collect(Collectors.toList()));
         } else if (value instanceof String name) {
-            argument.setValue(station(name, remote, resolved));
+            argument.setValue(resolver.apply(name));
         }
     }
 
@@ -125,10 +128,11 @@ final class QueueArgument implements ITypeConverter<String> {
         }
     }
 
-    /// Makes the text that a command prints next show queues under their names.
+    /// Makes the text that a command prints next show queues and MQTT sessions under their names.
     static void loadLabels(ApiClient api, Remote remote) {
         if (!remote.json()) {
             StationName.setQueues(api.queueNames("", "").queues());
+            GroupArgument.loadLabels(api);
         }
     }
 }

@@ -26,6 +26,7 @@ final class RebalanceCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ApiClient api = remote.connect()) {
+            QueueArgument.loadLabels(api, remote);
             MovesView view = api.send(ScaleEndpoints.REBALANCE.call().body(new RebalanceOptions(dryRun)));
             List<String> lines = new ArrayList<>(MovesCommand.table(view.moves()));
             if (view.moves().isEmpty()) {

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.contract.ScaleChange;
 import dev.stationmaster.gateway.contract.ScalePlan;
@@ -58,6 +59,7 @@ final class ScaleCommand implements Callable<Integer> {
             return scale(new ScaleTarget.OfSupervisor(LocalSupervisor.require(local.get())));
         }
         try (ApiClient api = remote.connect()) {
+            QueueArgument.loadLabels(api, remote);
             return scale(new ScaleTarget.OfGateway(api));
         }
     }
@@ -114,7 +116,8 @@ final class ScaleCommand implements Callable<Integer> {
                     + (difference > 0 ? " adds " : " removes ") + Math.abs(difference) + " nodes.");
         }
         for (ScalePlan.Move move : plan.moves()) {
-            lines.add("  " + move.name() + ": " + TypedValues.formatCount(move.partitions(), "partition")
+            lines.add("  " + StationName.queueLabel(move.name()) + ": "
+                    + TypedValues.formatCount(move.partitions(), "partition")
                     + (move.bytes() < 0 ? "" : " (" + MovesCommand.size(move.bytes()) + ")")
                     + (move.replicasFrom() == move.replicasTo()
                             ? " to other nodes"

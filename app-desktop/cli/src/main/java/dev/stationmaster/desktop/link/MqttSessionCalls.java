@@ -31,7 +31,7 @@ public record MqttSessionCalls(ApiClient api) {
         return api.send(MqttSessionEndpoints.DELETE.call().body(new MqttSessionRequests.Target(clientId)));
     }
 
-    MqttSessionNamesView names(String knownVersion) {
+    public MqttSessionNamesView names(String knownVersion) {
         try {
             return api.send(MqttSessionEndpoints.NAMES.call().queryIfSet(MqttSessionEndpoints.KNOWN, knownVersion));
         } catch (LinkException failure) {

@@ -96,7 +96,7 @@ class GroupOutputTest {
                          offered 911
                          = acknowledged 30
                          + waiting 276
-                         + in flight 4
+                         + unacknowledged 4
                          + dead-lettered 1
                          + removed unread 600
                          expired by age 598

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.geometry.Rectangle2D;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.canvas.GraphicsContext;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Drawing happens inside layout, which JavaFX runs once a pulse and only for nodes in a showing scene.
 public abstract class CanvasControl extends Region {
+    /// The least height of the plot of a screen's main chart.
+    static final double MAIN_PLOT_HEIGHT = 220;
+
     private final Sheet canvas = new Sheet();
     private final List<Node> layers = new ArrayList<>(List.of(canvas));
     private final Theme theme;
@@ -95,6 +99,11 @@ public abstract class CanvasControl extends Region {
 
     /// Brings that up to date; called at each layout of the drawing.
     void layOver(Theme theme, double width, double height) {}
+
+    /// The part that shows data, without titles and axes.
+    Rectangle2D plotArea() {
+        return new Rectangle2D(0, 0, drawnWidth, drawnHeight);
+    }
 
     /// What is drawn, for those who do not see it or want the figures.
     public abstract Facts facts();

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -47,7 +48,9 @@ public record ChartData(String name, Unit unit, List<Series> series, List<Event>
         /// A line with a light shade below it.
         AREA,
         /// A darker shade without a line, for a part of an [#AREA].
-        PART
+        PART,
+        /// A bar for the step that begins at the sample, stacked on those of the earlier series. Not mixed with others.
+        BAR
     }
 
     /// @param color a theme token
@@ -89,7 +92,25 @@ public record ChartData(String name, Unit unit, List<Series> series, List<Event>
         return series.stream().mapToInt(line -> line.values().size()).max().orElse(0);
     }
 
+    boolean hasBars() {
+        return !series.isEmpty() && series.getFirst().style() == Style.BAR;
+    }
+
+    /// Where a sample is drawn, which for a bar is its middle.
+    long centerOf(int stepsAgo) {
+        return timeOf(stepsAgo) + (hasBars() ? times.stepMillis() / 2 : 0);
+    }
+
+    private double sum(int stepsAgo) {
+        return series.stream()
+                .mapToDouble(line -> Objects.requireNonNullElse(line.value(stepsAgo), 0.0))
+                .sum();
+    }
+
     double maximum() {
+        if (hasBars()) {
+            return IntStream.range(0, samples()).mapToDouble(this::sum).max().orElse(0);
+        }
         return series.stream().mapToDouble(Series::maximum).max().orElse(0);
     }
 
@@ -99,7 +120,8 @@ public record ChartData(String name, Unit unit, List<Series> series, List<Event>
 
     /// The sample nearest to a time.
     int stepsAgo(long atMillis) {
-        long steps = Math.round((times.endMillis() - atMillis) / (double) times.stepMillis());
+        double exact = (times.endMillis() - atMillis) / (double) times.stepMillis();
+        long steps = Math.round(hasBars() ? Math.ceil(exact) : exact);
         return Math.clamp(steps, 0, Math.max(0, samples() - 1));
     }
 
@@ -108,7 +130,7 @@ public record ChartData(String name, Unit unit, List<Series> series, List<Event>
         long end = events.isEmpty()
                 ? times.endMillis()
                 : Math.max(times.endMillis(), events.getLast().atMillis());
-        return new TimeAxis(times.endMillis() - times.rangeMillis(), end);
+        return new TimeAxis(times.endMillis() - times.rangeMillis(), hasBars() ? end + times.stepMillis() : end);
     }
 
     /// The events nearest to the samples from `newest` to `oldest`, both inclusive and in steps ago.

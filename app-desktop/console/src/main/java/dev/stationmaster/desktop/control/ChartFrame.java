@@ -50,10 +50,20 @@ final class ChartFrame {
         this.isTall = height >= TALL;
         this.hasTimeLabels = hasTimeLabels;
         this.values = valueAxis(data);
-        double top = ROW + GAP + (isTall ? ROW : GAP);
+        double top = top(isTall && !data.hasBars());
         double left = MARGIN + gutter;
-        double bottom = height - (hasTimeLabels ? ROW + 2 : GAP);
+        double bottom = height - footer(hasTimeLabels);
         this.plot = new Rectangle2D(left, top, Math.max(1, width - left - MARGIN), Math.max(1, bottom - top));
+    }
+
+    /// The height above the plot.
+    static double top(boolean hasEventLabels) {
+        return ROW + GAP + (hasEventLabels ? ROW : GAP);
+    }
+
+    /// The height below the plot.
+    static double footer(boolean hasTimeLabels) {
+        return hasTimeLabels ? ROW + 2 : GAP;
     }
 
     /// The width that the value labels of a chart need.
@@ -121,7 +131,7 @@ final class ChartFrame {
     void draw(GraphicsContext graphics, Palette palette) {
         graphics.setLineWidth(1);
         graphics.setTextBaseline(VPos.CENTER);
-        double legendLeft = drawLegend(graphics, palette);
+        double legendLeft = data.hasBars() ? width - MARGIN : drawLegend(graphics, palette);
         style(graphics, palette, "muted", Fonts.medium(11), TextAlignment.LEFT);
         CanvasText.draw(graphics, data.name(), MARGIN, GAP + ROW / 2, legendLeft - MARGIN);
         if (data.samples() == 0) {

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.event.EventHandler;
 import javafx.geometry.Point2D;
+import javafx.geometry.Rectangle2D;
 import javafx.scene.Cursor;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.control.Label;
@@ -110,7 +111,7 @@ public final class LanesChart extends CanvasControl {
         super(life, theme);
         legend = new LanesLegend(life, theme);
         setId("lanes");
-        setMinHeight(100);
+        setMinHeight(LanesScene.TOP + MAIN_PLOT_HEIGHT + LanesScene.AXIS_HEIGHT);
         setAccessibleHelp(t("lanes.help"));
         focusTraversableProperty().bind(tabularProperty().not());
         card.setId("lanes-card");
@@ -142,6 +143,11 @@ public final class LanesChart extends CanvasControl {
         describe = describeMark;
         open = openMark;
         viewChanged = onViewChanged;
+    }
+
+    @Override
+    Rectangle2D plotArea() {
+        return new Rectangle2D(0, LanesScene.TOP, getWidth(), getHeight() - LanesScene.TOP - LanesScene.AXIS_HEIGHT);
     }
 
     public LanesLegend legend() {

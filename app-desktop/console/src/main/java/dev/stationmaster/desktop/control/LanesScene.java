@@ -17,8 +17,8 @@ import javafx.scene.text.TextAlignment;
 
 /// The geometry and the drawing of a [LanesChart]: lane names, marks, events and the time axis.
 final class LanesScene {
-    private static final double TOP = 14;
-    private static final double AXIS_HEIGHT = 20;
+    static final double TOP = 14;
+    static final double AXIS_HEIGHT = 20;
     private static final double LANE_HEIGHT_MIN = 22;
     private static final double NOTE_LANE_HEIGHT = 38;
     private static final double NAME_LEFT = 14;

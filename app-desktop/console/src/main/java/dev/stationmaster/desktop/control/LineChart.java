@@ -38,6 +38,7 @@ public final class LineChart extends CanvasControl {
     private final Label readout = Labels.paragraph("", "chart-readout");
     private ChartData data = ChartData.NONE;
     private String summary = "";
+    private boolean isMain;
     private @Nullable ChartFrame frame;
     private @Nullable ChartFrame plotted;
 
@@ -80,12 +81,26 @@ public final class LineChart extends CanvasControl {
     public void show(ChartData next) {
         boolean isChanged = !next.equals(data);
         data = next;
+        if (isMain) {
+            setMinHeight(ChartFrame.top(!next.hasBars()) + MAIN_PLOT_HEIGHT + ChartFrame.footer(hasTimeLabels));
+        }
         summary = next.summary();
         setAccessibleText(summary);
         if (isChanged) {
             // The charts of a crosshair share the width of their value axis.
             crosshair.charts().forEach(chart -> chart.redraw());
         }
+    }
+
+    /// Makes this the main chart of its screen, whose plot keeps its height in a low window.
+    public void setMain() {
+        isMain = true;
+        show(data);
+    }
+
+    @Override
+    Rectangle2D plotArea() {
+        return frame == null ? Rectangle2D.EMPTY : frame.plot();
     }
 
     public ChartData data() {
@@ -117,6 +132,9 @@ public final class LineChart extends CanvasControl {
                 .orElse(0);
         frame = new ChartFrame(data, width, height, gutter, hasTimeLabels);
         frame.draw(graphics, palette);
+        if (data.hasBars()) {
+            StackedBars.draw(graphics, palette, data, frame);
+        }
     }
 
     @Override
@@ -125,7 +143,8 @@ public final class LineChart extends CanvasControl {
         if (now == null) {
             return;
         }
-        if (!now.equals(plotted)) {
+        picture.setVisible(!data.hasBars());
+        if (!data.hasBars() && !now.equals(plotted)) {
             plotted = now;
             double scale = theme.scale() * PlotView.finestScreen();
             Rectangle2D area = now.plot();
@@ -187,7 +206,7 @@ public final class LineChart extends CanvasControl {
             return;
         }
         Rectangle2D area = frame.plot();
-        double x = Math.floor(frame.x(data.timeOf(data.stepsAgo(at.atMillis()))));
+        double x = Math.floor(frame.x(data.centerOf(data.stepsAgo(at.atMillis()))));
         hairline.resizeRelocate(x, area.getMinY(), 1, area.getHeight());
         if (!readout.isVisible()) {
             return;

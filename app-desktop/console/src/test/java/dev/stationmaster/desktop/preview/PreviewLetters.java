@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Seventeen invented dead letters of three causes.
 final class PreviewLetters {
@@ -135,7 +136,18 @@ final class PreviewLetters {
                 .deliveries(newest.deliveries())
                 .lastMillis(newest.lastMillis())
                 .maxId(letters.getLast().id())
+                .timeline(timeline(alike))
                 .build();
+    }
+
+    private static DeadLettersView.CauseTimeline timeline(List<DeadLetter> alike) {
+        long step = 30_000;
+        List<Long> counts = IntStream.rangeClosed(-47, 0)
+                .mapToObj(ago -> alike.stream()
+                        .filter(letter -> letter.lastMillis() / step == PreviewLink.NOW / step + ago)
+                        .count())
+                .toList();
+        return new DeadLettersView.CauseTimeline(PreviewLink.NOW, step, counts);
     }
 
     DeadLettersView.Whole whole(long id) {

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.Row;
 import dev.stationmaster.desktop.place.Place;
 import java.time.Duration;
@@ -213,6 +214,9 @@ class DeadLettersWindowTest extends WindowTest {
     private void look(FxRobot robot) {
         go(robot, new Place.DeadLetters(""));
         filled(robot, "#dead-letters-table");
+        robot.interact(() -> ((DeadLettersModel) rooms.shell().screen().live().getFirst())
+                .toggle(new DeadLettersModel.CauseKey("orders", "amount must be number, found text")));
+        await().atMost(PATIENCE).until(() -> keys(robot).size() == 3 + 12);
     }
 
     private static TableView<Row> table(FxRobot robot) {

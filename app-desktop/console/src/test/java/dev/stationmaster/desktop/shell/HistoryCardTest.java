@@ -43,7 +43,7 @@ class HistoryCardTest extends WindowTest {
         robot.interact(this::layOut);
 
         assertThat(texts(robot, lag))
-                .contains("Messages waiting for billing", "0")
+                .contains("Lag of billing", "0")
                 .anyMatch(text -> text.matches("lag \\d+"))
                 .anyMatch(text -> text.matches("unacknowledged \\d+"))
                 .anyMatch(text -> text.endsWith("had no leader for 640 ms"));

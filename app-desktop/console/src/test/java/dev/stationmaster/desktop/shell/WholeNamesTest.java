@@ -69,7 +69,9 @@ class WholeNamesTest {
     void hiddenColumnsComeBackWithoutCostToTheNamesAndTheChoiceIsSaved() throws Exception {
         go(new Place.Stations());
         List<String> fitting = headings();
-        assertThat(fitting).contains("messages").doesNotContain("schema");
+        assertThat(fitting)
+                .contains("messages", "in / s", "out / s", "retention")
+                .doesNotContain("schema");
 
         choose("schema");
         choose("messages");
@@ -124,6 +126,8 @@ class WholeNamesTest {
         List<Text> names = Camera.onFx(() -> TextAudit.visibleNodes(list)
                 .filter(node -> node instanceof Text
                         && node.getParent() instanceof Labeled label
+                        // The group beside a station's lag is truncated, so that it hides no column.
+                        && label.getMaxWidth() < 0
                         && String.valueOf(label.getText()).matches(".*(prod\\.|invoice-).*"))
                 .map(Text.class::cast)
                 .toList());

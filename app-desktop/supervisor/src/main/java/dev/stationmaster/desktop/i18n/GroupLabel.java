@@ -5,6 +5,8 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Names of consumer groups as people read them: that of an MQTT session is shown under its client ID.
@@ -12,6 +14,9 @@ public final class GroupLabel {
     /// Those of the one cluster that this process shows, by group. Replaced as a whole by the thread that reads them
     /// from the gateway; read by any.
     private static volatile Map<String, String> clientIds = Map.of();
+
+    /// The group of a shared subscription: the share name, and a hash of its topic filter.
+    private static final Pattern SHARE = Pattern.compile("(?!mqtt-)([a-z0-9_-]+)\\.([0-9a-f]{4})[0-9a-f]{28}");
 
     private GroupLabel() {}
 
@@ -26,7 +31,13 @@ public final class GroupLabel {
 
     /// @param name of a group, or of a member or producer, which a session names like its groups
     public static String of(String name) {
-        return clientIdOf(name).map(clientId -> t("sessions.label", clientId)).orElse(name);
+        return clientIdOf(name).map(clientId -> t("sessions.label", clientId)).orElseGet(() -> ofShare(name));
+    }
+
+    /// The start of the hash distinguishes the filters of one share name.
+    private static String ofShare(String name) {
+        Matcher share = SHARE.matcher(name);
+        return share.matches() ? t("sessions.label.share", share.group(1), share.group(2)) : name;
     }
 
     public static String ofAll(List<String> names) {

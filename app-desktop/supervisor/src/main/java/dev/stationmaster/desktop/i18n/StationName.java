@@ -6,6 +6,8 @@ import dev.stationmaster.gateway.contract.StationsView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Names of stations, and of the streams that stand beside them, as people read them.
@@ -13,6 +15,9 @@ public final class StationName {
     /// The labels of the AMQP queues of the one cluster that this process shows, by station. Replaced as a whole by the
     /// thread that reads them from the gateway; read by any.
     private static volatile Map<String, String> queueLabels = Map.of();
+
+    /// The station of a queue, or the group of an MQTT session, whose own name is not a legal one.
+    private static final Pattern HASHED = Pattern.compile("(?<![\\w.-])[\\w.-]+[.-][0-9a-f]{16,32}(?![\\w-])");
 
     private StationName() {}
 
@@ -41,7 +46,16 @@ public final class StationName {
         String station = event.about().station();
         String group = event.about().group();
         String text = station == null ? event.text() : event.text().replace(station, queueLabel(station));
-        return group == null ? text : text.replace(group, GroupLabel.of(group));
+        return inText(group == null ? text : text.replace(group, GroupLabel.of(group)));
+    }
+
+    /// A text of the gateway, with each hashed name of a known AMQP queue or MQTT session replaced by its label.
+    public static String inText(String text) {
+        return HASHED.matcher(text).replaceAll(match -> {
+            String name = match.group();
+            return Matcher.quoteReplacement(
+                    GroupLabel.clientIdOf(name).isPresent() ? GroupLabel.of(name) : queueLabel(name));
+        });
     }
 
     public static String of(StationsView.Row row) {

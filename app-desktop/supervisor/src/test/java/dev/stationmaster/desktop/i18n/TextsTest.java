@@ -49,4 +49,15 @@ class TextsTest {
         assertThat(Texts.t("map.members", 3)).isEqualTo("3 members");
         assertThat(Texts.t("station.shape", 1, 3)).isEqualTo("1 partition · 3 replicas");
     }
+
+    /// The terms are those of `docs/concepts.md`.
+    @Test
+    void noTextUsesASynonymOfATerm() {
+        Pattern synonym = Pattern.compile(
+                "(?i)\\b(undelivered|not yet delivered|in.flight|unacked|awaiting ack|terminated?|api port)\\b|^api$");
+        assertThat(bundle.keySet())
+                .filteredOn(key -> synonym.matcher(bundle.getString(key)).find())
+                .as("write waiting, unacknowledged, rejected or dashboard")
+                .isEmpty();
+    }
 }

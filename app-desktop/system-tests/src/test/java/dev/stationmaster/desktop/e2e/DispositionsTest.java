@@ -61,6 +61,8 @@ class DispositionsTest {
         await().until(() -> link.deadLetters(station).deadLetters().size() == 2);
         resendAndAcknowledge(station, 2);
         run("produce disposed order --count 2");
+        assertThat(link.deadLetters(station).causes().getFirst().timeline().counts())
+                .contains(1L);
         long undo = link.drop(LetterSelection.ofStation(station)).undo();
         link.undo(undo);
         // Sequence 4 was the resent copy.
@@ -80,9 +82,8 @@ class DispositionsTest {
         awaitDispositions(station, "billing", "acknowledged", "resent", "dropped", "not-recorded", "skipped");
         assertThat(auditLog())
                 .contains(
-                        "Dropped 1 dead letters",
-                        "Reset group billing of station disposed (sequence): 0 messages are redelivered, and 1 are"
-                                + " skipped");
+                        "Dropped 1 dead letter of station disposed",
+                        "Reset group billing of station disposed (sequence 6): 0 messages to redeliver, 1 message skipped");
         run("station rm disposed --yes");
     }
 

@@ -71,7 +71,7 @@ class MqttSessionAdminTest {
             assertThat(RestClient.get(cluster.exporter()))
                     .containsPattern("memphis_cg_offline_session\\{.*" + group + ".*ms-pumps.*} 1");
         });
-        assertThat(run("status")).doesNotContain(group);
+        assertThat(run("status")).doesNotContain(group, id);
         run("station", "rm", "ms-pumps", "--yes");
         eventually(() -> assertThat(link.mqttSessions("süd", MqttSessionsView.Order.ID, 0, 1)
                         .sessions()
@@ -81,12 +81,15 @@ class MqttSessionAdminTest {
                 .isEqualTo(3));
         assertThat(link.mqttSession(new MqttSessionRequests.Query(id, "", 0, 1)).savedCopies())
                 .isEqualTo(2);
-        assertThat(attempt("session", "rm", id).err()).contains("3 undelivered messages are discarded");
+        String label = id + " (MQTT)";
+        eventually(() -> assertThat(run("group", "ls")).contains(label).doesNotContain(group));
+        assertThat(run("group", "info", label, "--station=ms-all")).contains(label);
+        assertThat(attempt("session", "rm", id).err()).contains("3 waiting messages are discarded");
 
-        assertThat(run("session", "rm", id, "--yes")).contains("discarded 3 undelivered messages");
+        assertThat(run("session", "rm", id, "--yes")).contains("discarded 3 waiting messages");
 
         assertThat(run("session", "ls", "--filter=süd")).contains("No MQTT sessions found");
-        eventually(() -> assertThat(run("group", "ls")).doesNotContain(group));
+        eventually(() -> assertThat(run("group", "ls")).doesNotContain(group, label));
         assertThatThrownBy(() -> link.deleteMqttSession(id)).hasMessageContaining("No MQTT session");
         run("user", "add", "ms-other", "--new-password=correct horse");
         connect(1, persistent(id).username("ms-other").password(bytes("correct horse")));

@@ -72,6 +72,7 @@ class QueueNamesTest {
         assertThat(cli("station", "ls").out()).contains(queue).doesNotContain(station);
         assertThat(cli("station", "info", queue).out()).contains(station, "x-max-length");
         assertThat(cli("station", "purge", queue, "--yes").out()).contains("from station " + queue);
+        assertThat(cli("audit").out()).contains("Purged station " + queue).doesNotContain(station);
         assertThat(RestClient.get(cluster.exporter()))
                 .containsPattern("memphis_station_queue_info\\{.*queue=\"" + queue + "\",station=\"" + station);
         eventually(() -> {

@@ -99,7 +99,8 @@ public final class ActivityScreen implements Screen {
                         Tables.text(t("activity.column.time"), 170, entry -> Figures.time(entry.atMillis()), "mono"),
                         Tables.text(t("activity.column.user"), 130, ActivityView.Entry::user, "muted"),
                         Tables.text(t("activity.column.address"), 130, ActivityView.Entry::address, "mono")));
-        WrappedColumn.addTo(changes, t("activity.column.what"), 540, ActivityView.Entry::message, _ -> null);
+        WrappedColumn.addTo(
+                changes, t("activity.column.what"), 540, entry -> StationName.inText(entry.message()), _ -> null);
         // Wide enough for a time with its date.
         jobs.getColumns().getLast().setMinWidth(170);
         changes.getColumns().getFirst().setMinWidth(170);

@@ -383,7 +383,7 @@ public final class DeadLettersModel extends LiveModel<DeadLettersModel.Board> {
                 null, station.isEmpty() ? null : station, null, null, wanted.isEmpty() ? null : wanted);
         return progress -> {
             DeadLettersView view = cluster.deadLetters(which, "", limit);
-            if (opensFirst && !view.causes().isEmpty()) {
+            if (opensFirst && view.causes().size() == 1) {
                 pages.put(CauseKey.of(view.causes().getFirst()), PAGE);
             }
             Map<CauseKey, DeadLettersView> letters = new LinkedHashMap<>();
@@ -397,12 +397,14 @@ public final class DeadLettersModel extends LiveModel<DeadLettersModel.Board> {
         };
     }
 
-    /// The largest cause is open at first.
+    /// A single cause is open at first. Of several, one would push the others out of sight.
     @Override
     protected Board received(Board answer) {
         if (!isOpenedFirst && !answer.view().causes().isEmpty()) {
             isOpenedFirst = true;
-            open.put(CauseKey.of(answer.view().causes().getFirst()), PAGE);
+            if (answer.view().causes().size() == 1) {
+                open.put(CauseKey.of(answer.view().causes().getFirst()), PAGE);
+            }
         }
         return answer;
     }

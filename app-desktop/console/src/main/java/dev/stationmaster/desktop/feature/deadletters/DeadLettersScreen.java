@@ -48,6 +48,7 @@ import javafx.scene.control.SelectionMode;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -60,11 +61,15 @@ public final class DeadLettersScreen implements Screen {
     /// Counting the messages of dead-letter queues reads them, so it happens at every so many refreshes.
     private static final int QUEUE_BEATS = 4;
 
+    private static final double TABLE_HEIGHT_MIN = 108;
+    private static final double BUTTONS_WIDTH = 520;
+
     private final Desk desk;
     private final Lifetime life;
     private final DeadLettersModel model;
     private final TableView<Row> table = Tables.table("dead-letters-table");
     private final TextField filter = new TextField();
+    private final CausesChart chart;
     private final Card list;
     private final Label headline;
     private final Button kept = Labels.button("dead-letters-kept", "", () -> {}, "link");
@@ -95,7 +100,7 @@ public final class DeadLettersScreen implements Screen {
         compare.mending().forEach(button -> desk.actions().leadingTo(Action.LETTERS_FIX, button));
         inspector = new LetterInspector(desk, compare);
         PageHead head = new PageHead(t("nav.dead-letters"), crumbs());
-        head.actions(desk.actions().button(notifying));
+        head.actions(filter, desk.actions().button(notifying));
         if (!model.station().isEmpty()) {
             head.beside(
                     Labels.pill(Glyph.STATIONS, StationName.queueLabel(model.station()), "accent"),
@@ -108,13 +113,16 @@ public final class DeadLettersScreen implements Screen {
         filter.setId("dead-letters-filter");
         filter.setPromptText(t("dead.filter"));
         filter.setAccessibleText(t("dead.filter"));
-        filter.setPrefWidth(360);
+        filter.setPrefWidth(260);
         filter.textProperty().bindBidirectional(model.textProperty());
-        list = Card.titled("", kept);
+        chart = new CausesChart(life, desk.theme());
+        list = Card.titled("", kept, chart.controls());
+        list.getChildren().add(chart.node());
+        table.setMinHeight(TABLE_HEIGHT_MIN);
         kept.setDisable(!desk.actions().isOpen(Action.LETTERS_KEEP));
         kept.setOnAction(event -> keepings().show(kept, Side.BOTTOM, 0, 4));
         headline = (Label) list.head().getChildren().getFirst();
-        LetterColumns.addTo(table, model);
+        LetterColumns.addTo(table, model, chart);
         table.getStyleClass().add("tight");
         table.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
         drop = desk.actions().button(life, Action.LETTERS_DROP, dropping, "danger");
@@ -126,9 +134,12 @@ public final class DeadLettersScreen implements Screen {
             fixed.setMinWidth(Region.USE_PREF_SIZE);
         }
         FlowPane buttons = new FlowPane(8, 8, drop, fix, move, resend);
+        buttons.setPrefWrapLength(BUTTONS_WIDTH);
         buttons.setAlignment(Pos.CENTER_RIGHT);
-        VBox foot = new VBox(8, Labels.row(8, chosenText, chosenOf), buttons);
-        foot.getStyleClass().add("card-foot");
+        HBox.setHgrow(buttons, Priority.ALWAYS);
+        chosenOf.managedProperty().bind(chosenOf.textProperty().isNotEmpty());
+        VBox foot = new VBox(Labels.row(8, chosenText, buttons), chosenOf);
+        foot.getStyleClass().addAll("card-foot", "low-foot");
         list.with(table).getChildren().add(foot);
         Inspected split = new Inspected(list, inspector.node(), 0.6);
         StatePane<Board> states = new StatePane<>(life, split, model, offers());
@@ -142,7 +153,8 @@ public final class DeadLettersScreen implements Screen {
                         .isEmpty());
         life.onChange(queues.node().visibleProperty(), hideEmptyState);
         life.onChange(model.stateProperty(), hideEmptyState);
-        root = new VBox(12, head, Labels.row(12, filter), queues.node(), states);
+        states.managedProperty().bind(states.visibleProperty());
+        root = new VBox(12, head, states, queues.node());
         root.setId("screen-dead-letters");
         ObservableList<Row> selected = table.getSelectionModel().getSelectedItems();
         life.onChange(selected, () -> model.choose(List.copyOf(selected)));
@@ -200,7 +212,8 @@ public final class DeadLettersScreen implements Screen {
                         new PageHead.Crumb(
                                 t("nav.stations"), () -> desk.navigator().go(new Place.Stations())),
                         new PageHead.Crumb(
-                                model.station(), () -> desk.navigator().go(new Place.Station(model.station()))),
+                                StationName.of(model.station()),
+                                () -> desk.navigator().go(new Place.Station(model.station()))),
                         here);
     }
 
@@ -224,10 +237,14 @@ public final class DeadLettersScreen implements Screen {
         headline.setText(headline(board));
         kept.setText(
                 t("dead.kept", Figures.span(Duration.ofHours(view.keptHours()).toMillis())));
+        if (chart.show(board.text().isEmpty() ? view.causes() : List.of())) {
+            table.refresh();
+        }
         List<Row> rows = model.rows(board);
         Tables.updateMany(table, rows, Row::key);
         if (table.getSelectionModel().isEmpty() && !rows.isEmpty()) {
-            table.getSelectionModel().clearAndSelect(Math.min(1, rows.size() - 1));
+            boolean isFirstOpen = rows.size() > 1 && rows.getFirst() instanceof Row.CauseRow first && first.isOpen();
+            table.getSelectionModel().clearAndSelect(isFirstOpen ? 1 : 0);
         }
     }
 

@@ -30,16 +30,16 @@ import javafx.scene.layout.VBox;
 final class LetterColumns {
 
     /// Two lines: a cause wraps, and a dead letter shows the start of its payload.
-    private static final double ROW_HEIGHT = 44;
+    private static final double ROW_HEIGHT = 38;
 
     /// Enough of a cause to distinguish it from another.
-    private static final double NAME_WIDTH_MIN = 190;
+    private static final double NAME_WIDTH_MIN = 200;
 
     private static final int PAYLOAD_BYTES_SHOWN = 150;
 
     private LetterColumns() {}
 
-    static void addTo(TableView<Row> table, DeadLettersModel model) {
+    static void addTo(TableView<Row> table, DeadLettersModel model, CausesChart chart) {
         TableColumn<Row, Row> station = column(
                 "dead.station",
                 78,
@@ -48,7 +48,8 @@ final class LetterColumns {
                 Tables.NAME);
         TableColumn<Row, Row> group = column(
                 "dead.group", 64, cause -> groups(cause.groups()), letter -> groups(letter.groups()), Tables.NAME);
-        TableColumn<Row, Row> producer = column("dead.producer", 72, _ -> "", DeadLetter::producer);
+        TableColumn<Row, Row> producer =
+                column("dead.producer", 72, _ -> "", letter -> GroupLabel.of(letter.producer()));
         TableColumn<Row, Row> size = column("dead.size", 56, _ -> "", letter -> Figures.bytes(letter.size()), "figure");
         TableColumn<Row, Row> last = column(
                 "dead.lasttime",
@@ -56,7 +57,7 @@ final class LetterColumns {
                 cause -> Figures.time(cause.lastMillis()),
                 letter -> Figures.time(letter.lastMillis()),
                 "mono");
-        TableColumn<Row, Row> name = Tables.column(t("dead.cause"), 254, (cell, row) -> name(model, cell, row));
+        TableColumn<Row, Row> name = Tables.column(t("dead.cause"), 254, (cell, row) -> name(model, chart, cell, row));
         name.setMinWidth(NAME_WIDTH_MIN);
         TableColumn<Row, Row> count =
                 column("dead.letters", 50, cause -> Figures.count(cause.count()), _ -> "", "figure", "strong");
@@ -96,7 +97,7 @@ final class LetterColumns {
         return groups.isEmpty() ? t("dead.before") : GroupLabel.ofAll(groups);
     }
 
-    private static void name(DeadLettersModel model, TableCell<Row, Row> cell, Row row) {
+    private static void name(DeadLettersModel model, CausesChart chart, TableCell<Row, Row> cell, Row row) {
         switch (row) {
             case Row.CauseRow(var cause, var isOpen) -> {
                 Icon arrow = new Icon(isOpen ? Glyph.CHEVRON_DOWN : Glyph.CHEVRON_RIGHT, 12, "tone-text");
@@ -108,7 +109,7 @@ final class LetterColumns {
                 Label text = Labels.text(DeadLettersModel.text(cause), "medium");
                 text.setWrapText(true);
                 text.setMaxHeight(ROW_HEIGHT - 4);
-                HBox name = Labels.row(8, toggle, text);
+                HBox name = Labels.row(8, toggle, chart.swatch(cause), text);
                 name.setMinHeight(ROW_HEIGHT - 4);
                 cell.setGraphic(name);
             }

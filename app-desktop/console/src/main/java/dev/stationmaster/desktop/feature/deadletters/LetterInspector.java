@@ -11,6 +11,7 @@ import dev.stationmaster.desktop.control.TabStrip;
 import dev.stationmaster.desktop.control.WrappingRow;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupLabel;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.LinkedSchemas;
@@ -122,7 +123,7 @@ final class LetterInspector {
                         pair(
                                 t("dead.deliveries"),
                                 now.deliveries() == null ? Figures.UNKNOWN : String.valueOf(now.deliveries())),
-                        pair(t("dead.producer"), now.producer()),
+                        pair(t("dead.producer"), GroupLabel.of(now.producer())),
                         pair(t("dead.size"), Figures.bytes(now.size())),
                         pair(
                                 t("dead.partition"),
@@ -139,7 +140,9 @@ final class LetterInspector {
                                 t(
                                         "dead.trail",
                                         GroupLabel.of(delivery.group()),
-                                        delivery.client().isEmpty() ? Figures.UNKNOWN : delivery.client(),
+                                        delivery.client().isEmpty()
+                                                ? Figures.UNKNOWN
+                                                : StationName.inText(delivery.client()),
                                         t("dead.outcome." + delivery.outcome().replace(' ', '_'))))));
         Long resent = now.resentMillis();
         if (resent != null) {

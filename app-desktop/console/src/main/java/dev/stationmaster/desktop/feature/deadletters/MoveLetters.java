@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.Chosen;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Actions;
@@ -187,7 +188,7 @@ final class MoveLetters {
         String name = station().equals(JobRequest.HOME) ? letters.station() : station();
         List<String> names = groups.get().stream()
                 .filter(row -> row.station().equals(name))
-                .map(GroupsView.Row::group)
+                .map(row -> GroupLabel.of(row.group()))
                 .toList();
         readers.setText(
                 name.isEmpty()

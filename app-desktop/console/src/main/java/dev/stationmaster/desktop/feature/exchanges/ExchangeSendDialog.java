@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
+import dev.stationmaster.desktop.control.FormKeys;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.ExchangeText;
@@ -113,6 +114,7 @@ final class ExchangeSendDialog {
             Stream.<TextInputControl>concat(Stream.of(key, body, headers), propertyFields.values().stream())
                     .forEach(field -> life.follow(field.textProperty(), _ -> onTyped()));
             Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
+            List.of(form, cancel, act).forEach(part -> FormKeys.install(part, act));
             desk.dialogs().show(t("exchanges.send.title", exchange), form, key, cancel, act);
         }
 

@@ -13,8 +13,10 @@ import dev.stationmaster.gateway.contract.GroupsView;
 import java.util.List;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +28,8 @@ final class DeliveryBar extends VBox {
     private final Label warning = Labels.paragraph("", "strip", "strip-warn");
     private final ObjectProperty<@Nullable Deed> editing = new SimpleObjectProperty<>();
 
-    DeliveryBar(Desk desk, Lifetime life, GroupModel model) {
+    /// @param strictLink ends the line, and is shown with a gateway of an earlier release too
+    DeliveryBar(Desk desk, Lifetime life, GroupModel model, Node strictLink) {
         super(6);
         this.desk = desk;
         this.model = model;
@@ -37,10 +40,11 @@ final class DeliveryBar extends VBox {
         warning.managedProperty().bind(warning.visibleProperty());
         Button edit = desk.actions().button(life, Action.GROUP_DELIVERY, editing, "link");
         edit.setMinWidth(USE_PREF_SIZE);
-        getChildren().setAll(Labels.row(10, summary, edit), warning);
+        HBox settings = Labels.row(10, summary, edit);
+        getChildren().setAll(Labels.row(16, settings, strictLink), warning);
         setMinHeight(USE_PREF_SIZE);
-        visibleProperty().bind(editing.isNotNull());
-        managedProperty().bind(visibleProperty());
+        settings.visibleProperty().bind(editing.isNotNull());
+        settings.managedProperty().bind(settings.visibleProperty());
     }
 
     /// Null until the group is loaded, and with a gateway of an earlier release.

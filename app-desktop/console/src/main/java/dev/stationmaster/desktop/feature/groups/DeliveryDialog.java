@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.ordering.TypedDeliverySettings;
@@ -85,7 +86,7 @@ final class DeliveryDialog {
         Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
         Button save = Labels.button("dialog-act", t("delivery.save"), this::save, "main");
         save.setDefaultButton(true);
-        desk.dialogs().show(t("delivery.title", row.group()), body, orderBy, cancel, save);
+        desk.dialogs().show(t("delivery.title", GroupLabel.of(row.group())), body, orderBy, cancel, save);
     }
 
     /// @throws InvalidInputException if a setting is invalid
@@ -123,7 +124,7 @@ final class DeliveryDialog {
                 Action.GROUP_DELIVERY.id(),
                 _ -> {
                     link.changeGroup(row.station(), row.group(), change);
-                    return t("delivery.saved", row.group());
+                    return t("delivery.saved", GroupLabel.of(row.group()));
                 },
                 done -> {
                     if (isOpen()) {

@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.LossText;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
@@ -36,7 +37,7 @@ final class GroupDeeds {
                 action,
                 row,
                 link -> link.changeGroup(row.station(), row.group(), change),
-                t(isPaused ? "group.resumed" : "group.paused", row.group()));
+                t(isPaused ? "group.resumed" : "group.paused", GroupLabel.of(row.group())));
     }
 
     /// Makes its order strict, or ends that.
@@ -46,7 +47,7 @@ final class GroupDeeds {
                 isStrict ? Action.GROUP_RELAX : Action.GROUP_STRICT,
                 row,
                 link -> link.changeGroup(row.station(), row.group(), change),
-                t(isStrict ? "group.relaxed" : "group.strict", row.group()));
+                t(isStrict ? "group.relaxed" : "group.strict", GroupLabel.of(row.group())));
     }
 
     /// @param then what to do when it is gone
@@ -58,7 +59,7 @@ final class GroupDeeds {
                             link.removeGroup(row.station(), row.group());
                             desk.runner().later(then);
                         },
-                        t("group.removed", row.group()))
+                        t("group.removed", GroupLabel.of(row.group())))
                 .saying(Action.GROUP_REMOVE.text(".text", row.members()))
                 .previewing(link -> LossText.lines(link.previewGroupRemoval(row.station(), row.group())));
     }

@@ -17,6 +17,7 @@ import dev.stationmaster.desktop.control.TabStrip;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.i18n.ClientText;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.GroupWords;
 import dev.stationmaster.desktop.i18n.KeyOrderText;
 import dev.stationmaster.desktop.i18n.StationName;
@@ -40,8 +41,7 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import javafx.geometry.Insets;
-import javafx.geometry.Pos;
+import javafx.event.ActionEvent;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
@@ -58,7 +58,10 @@ import org.jspecify.annotations.Nullable;
 /// One consumer group: its lag in messages and in time, its place in each partition, its members, the messages
 /// that are out, and the way to put it elsewhere.
 public final class GroupScreen implements Screen {
-    private static final int KEYS_TAB = 2;
+    private static final int KEYS_TAB = 3;
+
+    /// The tables show at least this many rows if they have them, even if the page then scrolls.
+    private static final int ROWS_SHOWN = 6;
 
     private final Desk desk;
     private final GroupModel model;
@@ -76,6 +79,7 @@ public final class GroupScreen implements Screen {
     private final Label filters = Labels.text("", "key-value");
     private final DeliveryBar delivery;
     private final BlockedKeysTable blockedKeys;
+    private final StackPane tabBody = new StackPane();
     private final TabStrip tabs;
     private final ResetPane reset;
     private final LedgerPane ledger;
@@ -109,7 +113,8 @@ public final class GroupScreen implements Screen {
                         new PageHead.Crumb(
                                 t("nav.groups"), () -> desk.navigator().go(new Place.Groups())),
                         new PageHead.Crumb(
-                                model.station(), () -> desk.navigator().go(new Place.Station(model.station()))),
+                                StationName.of(model.station()),
+                                () -> desk.navigator().go(new Place.Station(model.station()))),
                         new PageHead.Crumb(model.group(), () -> {})));
         // Made once: one of them may have the focus.
         pause = desk.actions().button(life, Action.GROUP_PAUSE, pausing);
@@ -136,31 +141,24 @@ public final class GroupScreen implements Screen {
         advice.visibleProperty().bind(hasAdvice.and(model.wishProperty().isEqualTo(Optional.empty())));
         advice.managedProperty().bind(advice.visibleProperty());
         tables();
-        StackPane body = new StackPane();
-        tabs = new TabStrip(body);
+        tabs = new TabStrip(tabBody);
         blockedKeys = new BlockedKeysTable(desk, model.station(), clock);
-        delivery = new DeliveryBar(desk, life, model);
+        strictLink = new HBox(strict);
+        strictLink.setMinWidth(Region.USE_PREF_SIZE);
+        delivery = new DeliveryBar(desk, life, model, strictLink);
+        tabs.add("tab-group-partitions", t("group.partitions"), partitions);
         tabs.add("tab-members", t("group.members"), members);
         tabs.add("tab-in-hand", t("group.in.hand"), inHand);
         tabs.add("tab-blocked-keys", t("keys.title"), blockedKeys.node());
         tabs.setShown(KEYS_TAB, false);
         tabs.select(0);
-        strictLink = new HBox(strict);
-        strictLink.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
-        StackPane.setAlignment(strictLink, Pos.CENTER_RIGHT);
-        StackPane.setMargin(strictLink, new Insets(0, 12, 0, 0));
-        Card readers = new Card(new StackPane(tabs, strictLink)).with(body);
-        Card places = new Card().with(partitions);
-        VBox left = new VBox(12, chart, places, readers);
+        tabBody.setMinHeight(Region.USE_PREF_SIZE);
+        VBox left = new VBox(12, chart, new Card(tabs).with(tabBody));
         VBox.setVgrow(chart, Priority.ALWAYS);
-        chart.setMinHeight(200);
-        places.setMinHeight(98);
-        places.setPrefHeight(130);
-        readers.setMinHeight(138);
-        readers.setPrefHeight(180);
-        // Below a long warning, a small window is too low for the three cards.
+        // The chart keeps its height, so the tables scroll below a warning.
         PlainScroll main = new PlainScroll(left);
         main.setFitToHeight(true);
+        tabs.addEventHandler(ActionEvent.ACTION, _ -> main.setVvalue(main.getVmax()));
         HBox.setHgrow(main, Priority.ALWAYS);
         reset = new ResetPane(desk, life, model, doing);
         ledger = new LedgerPane(desk, life, model.station(), model.group());
@@ -217,6 +215,7 @@ public final class GroupScreen implements Screen {
 
     private void tables() {
         var bar = Tables.<PartitionRow>column(t("group.bar"), 170, GroupScreen::bar);
+        var last = count(t("group.last"), 84, GroupView.Partition::lastSequence);
         var redelivered = count(t("group.redelivered"), 80, GroupView.Partition::redelivered);
         var in = figure(t("group.in"), 60, partition -> Figures.rate(partition.inPerSecond()));
         var client = Tables.<GroupView.Member>text(t("group.client"), 120, row -> ClientText.of(row.client()), "muted");
@@ -232,7 +231,7 @@ public final class GroupScreen implements Screen {
                         Tables.text(t("group.partition"), 64, row -> String.valueOf(row.number())),
                         count(t("group.settled"), 84, GroupView.Partition::settledTo),
                         bar,
-                        count(t("group.last"), 84, GroupView.Partition::lastSequence),
+                        last,
                         count(t("group.hand"), 64, GroupView.Partition::inHand),
                         count(t("group.new"), 84, GroupView.Partition::undelivered),
                         redelivered,
@@ -254,7 +253,7 @@ public final class GroupScreen implements Screen {
                         since,
                         delivery));
         // Beside the pane of a reset, a small window has half the room.
-        Tables.makeRoom(partitions, List.of(in, redelivered, bar));
+        Tables.makeRoom(partitions, List.of(in, redelivered, bar, last));
         Tables.makeRoom(members, List.of(client, delivered, pulled));
         Tables.makeRoom(inHand, List.of(delivery, since));
         List.of(partitions, members, inHand)
@@ -296,10 +295,10 @@ public final class GroupScreen implements Screen {
     }
 
     private void member(TableCell<GroupView.Member, GroupView.Member> cell, GroupView.Member row) {
-        cell.setText(row.names().isEmpty() ? t("group.nameless") : row.names());
+        cell.setText(row.names().isEmpty() ? t("group.nameless") : StationName.inText(row.names()));
         cell.getStyleClass().remove("faint");
         if (!row.active()) {
-            cell.setText(t("group.gone", row.names()));
+            cell.setText(t("group.gone", StationName.inText(row.names())));
             cell.getStyleClass().add("faint");
         }
         CellLinks.set(cell, hasConnection(row), this::openConnection);
@@ -320,7 +319,7 @@ public final class GroupScreen implements Screen {
     }
 
     private static String holder(GroupView.InHand row) {
-        return row.waits() ? t("group.waits") : row.member().isEmpty() ? Figures.UNKNOWN : row.member();
+        return row.waits() ? t("group.waits") : row.member().isEmpty() ? Figures.UNKNOWN : GroupLabel.of(row.member());
     }
 
     private String ago(@Nullable Long millis) {
@@ -358,6 +357,10 @@ public final class GroupScreen implements Screen {
         Tables.update(partitions, PartitionRow.of(view), PartitionRow::number);
         Tables.update(members, view.members(), GroupView.Member::names);
         Tables.update(inHand, view.inHand(), message -> message.partition() + "/" + message.sequence());
+        int rows = Math.max(
+                partitions.getItems().size(),
+                view.blockedKeys() == null ? view.members().size() : ROWS_SHOWN);
+        tabBody.setPrefHeight(Tables.ROW * (1 + Math.clamp(rows, 3, ROWS_SHOWN)));
         hasAdvice.set(isTrouble && view.missing().isEmpty());
         advice.show(row, KeyOrderText.culprit(view), clock.millis());
         charts.refresh(row);

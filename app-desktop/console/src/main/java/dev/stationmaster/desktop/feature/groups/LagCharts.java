@@ -45,6 +45,7 @@ final class LagCharts {
         this.group = group;
         history = new HistoryCard(desk, life, station, clock);
         messages = history.addChart(false);
+        messages.setMain();
         age = history.addChart(true);
         age.setPrefHeight(AGE_HEIGHT);
         age.setMinHeight(AGE_HEIGHT - 14);

@@ -12,6 +12,7 @@ import dev.stationmaster.desktop.feature.groups.GroupModel.Preview;
 import dev.stationmaster.desktop.feature.groups.GroupModel.Target;
 import dev.stationmaster.desktop.feature.groups.GroupModel.Wish;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.LossText;
 import dev.stationmaster.desktop.i18n.TypedNumbers;
 import dev.stationmaster.desktop.live.Lifetime;
@@ -31,7 +32,6 @@ import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
@@ -137,7 +137,8 @@ final class ResetPane {
     private void offer(List<String> groups) {
         others.getItems().clear();
         for (String group : groups) {
-            CheckMenuItem item = new CheckMenuItem(group);
+            CheckMenuItem item = new CheckMenuItem(GroupLabel.of(group));
+            item.setUserData(group);
             item.setMnemonicParsing(false);
             item.setOnAction(event -> changed());
             others.getItems().add(item);
@@ -149,7 +150,7 @@ final class ResetPane {
     private List<String> chosenOthers() {
         return others.getItems().stream()
                 .filter(item -> ((CheckMenuItem) item).isSelected())
-                .map(MenuItem::getText)
+                .map(item -> (String) item.getUserData())
                 .toList();
     }
 
@@ -192,7 +193,7 @@ final class ResetPane {
         boolean needsNumber = target != Target.START && target != Target.NEWEST;
         number.setVisible(needsNumber);
         number.setManaged(needsNumber);
-        others.setText(chosenOthers().isEmpty() ? t("reset.alone") : String.join(", ", chosenOthers()));
+        others.setText(chosenOthers().isEmpty() ? t("reset.alone") : GroupLabel.ofAll(chosenOthers()));
         unit.setText(t("reset.unit." + word(target)));
         if (model.wishProperty().get().isPresent()) {
             model.wishProperty().set(wish());
@@ -216,8 +217,10 @@ final class ResetPane {
                 headline.setText(t("reset.would", Figures.count(known.again()), Figures.count(known.skipped())));
                 detail.setText(
                         chosenOthers().isEmpty()
-                                ? t(known.again() > 0 ? "reset.again.detail" : "reset.skip.detail", model.group())
-                                : t("reset.several.detail", model.group() + ", " + others.getText()));
+                                ? t(
+                                        known.again() > 0 ? "reset.again.detail" : "reset.skip.detail",
+                                        GroupLabel.of(model.group()))
+                                : t("reset.several.detail", GroupLabel.of(model.group()) + ", " + others.getText()));
                 List<String> deleted = LossText.ofReset(known);
                 if (!deleted.isEmpty()) {
                     detail.setText(VisibleText.line(String.join(" ", deleted)));

@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
@@ -127,6 +128,7 @@ final class FindingsCard {
         return Stream.of(finding.member(), finding.otherMember())
                 .filter(name -> !name.isEmpty())
                 .distinct()
+                .map(GroupLabel::of)
                 .reduce((one, other) -> one + ", " + other)
                 .orElse(Figures.UNKNOWN);
     }

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
@@ -118,7 +119,7 @@ final class OrderByKeyCard {
                                 station,
                                 group,
                                 GroupChange.builder().orderBy(key).build());
-                        return t("order.by-key.done", group, key);
+                        return t("order.by-key.done", GroupLabel.of(group), key);
                     },
                     desk.notices()::done,
                     desk.notices()::failed);

@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.control.LanesChart.Lane;
 import dev.stationmaster.desktop.control.LanesChart.Mark;
 import dev.stationmaster.desktop.control.LanesChart.Stop;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderView;
@@ -137,7 +138,14 @@ final class OrderLanes {
             stop = mark.deliveries() > 1 ? Stop.LATE : Stop.OUT_OF_ORDER;
         }
         String note = finding == null ? "" : messages(finding);
-        return new Mark(stop, partition, mark.sequence(), mark.deliveries(), mark.member(), note, mark.atMillis());
+        return new Mark(
+                stop,
+                partition,
+                mark.sequence(),
+                mark.deliveries(),
+                GroupLabel.of(mark.member()),
+                note,
+                mark.atMillis());
     }
 
     private static Stop stop(OrderView.Outcome outcome) {

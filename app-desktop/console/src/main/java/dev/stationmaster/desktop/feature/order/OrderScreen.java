@@ -38,6 +38,10 @@ import org.jspecify.annotations.Nullable;
 /// What the order of a consumer group can be relied on for, and the deliveries that say so.
 final class OrderScreen implements TabScreen {
     private static final int CHECK_MESSAGES = 10_000;
+    private static final double SIDE_WIDTH = 290;
+
+    /// On a narrower page, the cards are above the lanes instead of beside them.
+    private static final double WIDE = 1000;
 
     private final Desk desk;
     private final OrderModel model;
@@ -46,7 +50,7 @@ final class OrderScreen implements TabScreen {
     private final Label badge = Labels.pill("", "plain");
     private final Label found = Labels.text("", "muted");
     private final Label claim = Labels.paragraph("");
-    private final Label evidence = Labels.text("", "faint");
+    private final Label evidence = Labels.paragraph("", "faint");
 
     private final Label across = Labels.pill("", "accent");
     private final Label acrossText = Labels.paragraph("", "muted");
@@ -84,21 +88,16 @@ final class OrderScreen implements TabScreen {
         run.setMinWidth(Region.USE_PREF_SIZE);
         tools = Labels.row(10, groups, run);
         Card list = findings.node();
-        VBox.setVgrow(deliveries.node(), Priority.ALWAYS);
-        deliveries.node().setPrefHeight(250);
+
         list.setMinHeight(140);
-        list.setPrefHeight(196);
+        list.setPrefHeight(170);
         StatePane.Offer noGroup = new StatePane.Offer(
                 Glyph.GROUPS,
                 t("order.no.group"),
                 t("order.no.group.detail"),
                 t("station.connect"),
                 () -> desk.navigator().go(new Place.Connect()));
-        root = new StatePane<>(
-                life,
-                new VBox(12, cards(), deliveries.node(), list),
-                model,
-                Map.of(ViewState.Reason.NONE_EXIST, noGroup));
+        root = new StatePane<>(life, page(life, list), model, Map.of(ViewState.Reason.NONE_EXIST, noGroup));
         life.follow(
                 model.stateProperty(),
                 state -> state.best().map(OrderModel.Snapshot::view).ifPresent(this::show));
@@ -156,16 +155,29 @@ final class OrderScreen implements TabScreen {
         return List.of(model);
     }
 
-    private HBox cards() {
+    private VBox page(Lifetime life, Card list) {
         badge.setId("order-badge");
         across.setId("order-across");
-        HBox row = new HBox(
-                12,
+        List<Card> cards = List.of(
                 card(350, Labels.row(10, badge, found), claim, evidence),
                 card(400, orderByKey.lines()),
                 card(280, across, acrossText));
-        row.setMinHeight(Region.USE_PREF_SIZE);
-        return row;
+        HBox above = new HBox(12);
+        above.setMinHeight(Region.USE_PREF_SIZE);
+        VBox beside = new VBox(12);
+        beside.setMinWidth(SIDE_WIDTH);
+        beside.setPrefWidth(SIDE_WIDTH);
+        HBox lanes = new HBox(12, deliveries.node(), beside);
+        deliveries.node().setMinWidth(0);
+        HBox.setHgrow(deliveries.node(), Priority.ALWAYS);
+        VBox.setVgrow(lanes, Priority.ALWAYS);
+        VBox page = new VBox(12, above, lanes, list);
+        life.follow(page.widthProperty().map(width -> width.doubleValue() >= WIDE), isWide -> {
+            (isWide ? beside : above).getChildren().setAll(cards);
+            beside.setManaged(isWide);
+            above.setManaged(!isWide);
+        });
+        return page;
     }
 
     private static Card card(double width, Node... lines) {
@@ -175,6 +187,7 @@ final class OrderScreen implements TabScreen {
         card.setPrefWidth(width);
         card.setMinWidth(180);
         HBox.setHgrow(card, Priority.ALWAYS);
+        VBox.setVgrow(card, Priority.ALWAYS);
         return card;
     }
 

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Meter;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.shell.ClusterPageExtension;
@@ -122,11 +123,11 @@ public final class ScaleControls implements ClusterPageExtension {
                     "scale.progress.step",
                     scaling.from(),
                     scaling.to(),
-                    scaling.detail(),
+                    StationName.inText(scaling.detail()),
                     scaling.step(),
                     scaling.steps()));
         } else {
-            text.setText(t("scale.progress", scaling.from(), scaling.to(), scaling.detail()));
+            text.setText(t("scale.progress", scaling.from(), scaling.to(), StationName.inText(scaling.detail())));
         }
     }
 

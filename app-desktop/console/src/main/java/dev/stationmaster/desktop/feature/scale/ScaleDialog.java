@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.Problem;
@@ -87,7 +88,9 @@ final class ScaleDialog {
     }
 
     private void addColumns() {
-        moves.getColumns().add(Tables.text(t("scale.column.station"), 240, ScalePlan.Move::name, Tables.NAME));
+        moves.getColumns()
+                .add(Tables.text(
+                        t("scale.column.station"), 240, move -> StationName.queueLabel(move.name()), Tables.NAME));
         moves.getColumns()
                 .add(Tables.text(
                         t("scale.column.partitions"), 110, move -> Figures.count(move.partitions()), "figure"));
@@ -154,7 +157,7 @@ final class ScaleDialog {
     }
 
     private void fail(Throwable failure) {
-        problem.setText(Problem.of(failure).message());
+        problem.setText(StationName.inText(Problem.of(failure).message()));
     }
 
     private String command(ScaleChange change) {

@@ -10,6 +10,8 @@ import dev.stationmaster.gateway.contract.MessageTiming;
 import dev.stationmaster.gateway.contract.StationView;
 import java.util.List;
 import java.util.stream.IntStream;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -39,6 +41,8 @@ final class MessageFields {
     private final ComboBox<Integer> partition = new ComboBox<>();
     private final TimingFields timing;
     private final VBox attributes;
+    private final VBox rare;
+    private final BooleanProperty isUnfolded = new SimpleBooleanProperty();
 
     MessageFields(Lifetime life, StationModel station) {
         body.setId("send-body");
@@ -58,18 +62,18 @@ final class MessageFields {
         life.follow(key.textProperty(), _ -> disableUnused());
         life.follow(topic.textProperty(), _ -> disableUnused());
         Node id = labeled("send-id", t("station.send.id"), messageId);
-        HBox row = StationName.isStream(station.name())
-                ? new HBox(10, labeled("send-subject", t("station.send.subject"), subject), id)
-                : new HBox(
-                        10,
-                        labeled("send-key", t("station.send.key"), key),
-                        labeled("send-partition", t("station.send.partition"), partition),
-                        id);
-        timing = new TimingFields(life, !StationName.isStream(station.name()));
-        attributes = new VBox(8, labeled("send-headers", t("station.send.headers"), headers), row, timing.node());
-        if (!StationName.isStream(station.name())) {
-            attributes.getChildren().add(2, topicRow());
-        }
+        boolean isStream = StationName.isStream(station.name());
+        timing = new TimingFields(life, !isStream);
+        attributes = new VBox(
+                8,
+                labeled("send-headers", t("station.send.headers"), headers),
+                isStream
+                        ? labeled("send-subject", t("station.send.subject"), subject)
+                        : new HBox(
+                                10,
+                                labeled("send-key", t("station.send.key"), key),
+                                labeled("send-partition", t("station.send.partition"), partition)));
+        rare = isStream ? new VBox(8, id, timing.node()) : new VBox(8, id, topicRow(), timing.node());
     }
 
     private Node topicRow() {
@@ -102,6 +106,22 @@ final class MessageFields {
         return attributes;
     }
 
+    /// The fields that are folded away until [#unfoldedProperty] is set.
+    Node rare() {
+        return rare;
+    }
+
+    /// Set by a message with an ID or a topic, so that they are not sent unseen.
+    BooleanProperty unfoldedProperty() {
+        return isUnfolded;
+    }
+
+    /// Shows the rare fields, with the focus in the first.
+    void unfold() {
+        isUnfolded.set(true);
+        messageId.requestFocus();
+    }
+
     void onChange(Lifetime life, Runnable changed) {
         List.of(body, headers, key, messageId, subject, topic)
                 .forEach(field -> life.follow(field.textProperty(), _ -> changed.run()));
@@ -120,6 +140,9 @@ final class MessageFields {
         subject.setText(message.subject());
         topic.setText(message.topic());
         retain.setSelected(message.retain());
+        if (!message.messageId().isEmpty() || !message.topic().isEmpty()) {
+            isUnfolded.set(true);
+        }
     }
 
     MessageDraft draft() {

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.feature.station;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.control.FormKeys;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Payload;
 import dev.stationmaster.desktop.i18n.TypedNumbers;
@@ -25,6 +26,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.TextField;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 
 /// The producer: a message, how often it is sent, and the messages that are kept for this station.
@@ -77,15 +79,34 @@ final class SendDialog {
                 Labels.row(8, Labels.text(t("station.send.body"), "strong"), Labels.spring(), kept),
                 fields.body(),
                 fields.attributes(),
-                template,
-                Labels.row(
-                        8, times, Labels.text(t("station.send.times")), perSecond, Labels.text(t("station.send.rate"))),
+                moreOptions(),
                 problem,
                 refusal,
                 note);
         form.setPrefWidth(600);
         Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
+        act.setTooltip(new Tooltip(t("station.send.shortcut")));
+        List.of(form, cancel, act).forEach(part -> FormKeys.install(part, act));
         desk.dialogs().show(title, form, fields.body(), cancel, act);
+    }
+
+    private Node moreOptions() {
+        VBox options = new VBox(
+                8,
+                fields.rare(),
+                template,
+                Labels.row(
+                        8,
+                        times,
+                        Labels.text(t("station.send.times")),
+                        perSecond,
+                        Labels.text(t("station.send.rate"))));
+        options.visibleProperty().bind(fields.unfoldedProperty());
+        options.managedProperty().bind(options.visibleProperty());
+        Button more = Labels.button("send-advanced", t("station.send.more"), fields::unfold, "link");
+        more.visibleProperty().bind(options.visibleProperty().not());
+        more.managedProperty().bind(more.visibleProperty());
+        return new VBox(more, options);
     }
 
     private void failed(Throwable failure) {

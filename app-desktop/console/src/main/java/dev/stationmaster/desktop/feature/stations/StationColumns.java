@@ -11,6 +11,7 @@ import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.StationsView.Row;
 import java.util.Comparator;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
+import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
@@ -30,6 +32,9 @@ final class StationColumns {
     /// As shown, but streams stay together.
     static final Comparator<Row> BY_NAME = comparing(
             (Row row) -> row.queue() == null ? row.name() : row.queue().label().toLowerCase(Locale.ROOT));
+
+    /// A longer name of a group is truncated instead of hiding other columns.
+    private static final double GROUP_WIDTH_MAX = 110;
 
     private interface Painter {
         void draw(TableCell<?, ?> cell, StationLine line, Row row);
@@ -73,7 +78,7 @@ final class StationColumns {
 
     /// Those that a small window does without, the first to go first.
     static List<TableColumn<StationLine, StationLine>> leaving(List<TableColumn<StationLine, StationLine>> all) {
-        return Stream.of("schema", "copies", "partitions", "retention", "bytes", "groups", "tags", "out", "in")
+        return Stream.of("schema", "copies", "partitions", "bytes", "groups", "tags")
                 .flatMap(name -> all.stream().filter(column -> column.getId().equals("column-stations." + name)))
                 .toList();
     }
@@ -148,11 +153,9 @@ final class StationColumns {
         }
         Glyph trend = row.lagTrend() > 0 ? Glyph.UP_RIGHT : row.lagTrend() < 0 ? Glyph.DOWN_RIGHT : Glyph.RIGHT;
         String tone = row.lagTrend() > 0 ? "tone-warn" : row.lagTrend() < 0 ? "tone-ok" : "tone-faint";
-        HBox box = Labels.row(
-                6,
-                Labels.text(row.maxLagGroup(), "key-value"),
-                Labels.text(Figures.count(row.maxLag())),
-                new Icon(trend, 11, tone));
+        Label group = Labels.text(GroupLabel.of(row.maxLagGroup()), "key-value");
+        group.setMaxWidth(GROUP_WIDTH_MAX);
+        HBox box = Labels.row(6, group, Labels.text(Figures.count(row.maxLag())), new Icon(trend, 11, tone));
         box.setAlignment(Pos.CENTER_RIGHT);
         cell.setGraphic(box);
     }

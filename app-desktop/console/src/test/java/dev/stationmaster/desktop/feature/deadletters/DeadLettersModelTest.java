@@ -25,10 +25,20 @@ class DeadLettersModelTest {
     @BeforeEach
     void look() {
         model.refresh();
+        assertThat(rows()).as("several causes are closed at first").hasSize(3);
+        model.toggle(SCHEMA);
     }
 
     @Test
-    void causesAreListedAndTheLargestIsOpen() {
+    void aSingleCauseIsOpenAtFirst() {
+        DeadLettersModel single =
+                new DeadLettersModel("payments", () -> link, new DirectTaskRunner(), Clock.systemUTC());
+        single.refresh();
+        assertThat(single.rows(single.state().best().orElseThrow())).hasSize(1 + 2);
+    }
+
+    @Test
+    void causesOpenAndClose() {
         assertThat(rows()).hasSize(3 + 12);
         model.toggle(DELIVERIES);
         assertThat(rows()).hasSize(3 + 12 + 3);

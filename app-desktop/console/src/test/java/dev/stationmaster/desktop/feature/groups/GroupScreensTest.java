@@ -46,7 +46,7 @@ class GroupScreensTest extends WindowTest {
         filled(robot, "#group-partitions");
 
         assertThat(robot.lookup("#group-ledger").query().getAccessibleText().replace("\u00a0", ""))
-                .isEqualTo("80358 Offered, 37158 Acknowledged, 9300 In flight, 27900 Waiting, 0 Dead-lettered,"
+                .isEqualTo("80358 Offered, 37158 Acknowledged, 9300 Unacknowledged, 27900 Waiting, 0 Dead-lettered,"
                         + " 6000 Removed unread, 5998 – expired by age, 2 – deleted");
         assertThat(robot.lookup("#ledger-scope").queryLabeled().getText()).startsWith("Counting began 20");
     }

@@ -1,0 +1,36 @@
+package dev.stationmaster.desktop.i18n;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.engine.contract.QueueName;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class StationNameTest {
+    private static final String QUEUE = "billing.failed-78efd3e04ee2b3ea";
+    private static final String HASH = "9618247d7af17a26140d44d7927c9b1d";
+
+    @AfterEach
+    void forget() {
+        StationName.setQueues(List.of());
+        GroupLabel.setSessions(Map.of());
+    }
+
+    @Test
+    void onlyWholeKnownNamesAreReplacedInAText() {
+        StationName.setQueues(List.of(new QueueName(QUEUE, "/", "Billing.$1")));
+        GroupLabel.setSessions(Map.of("mqtt-phone-app." + HASH, "Phone App"));
+
+        assertThat(StationName.inText("mqtt-phone-app." + HASH + " on " + QUEUE + "/1, " + QUEUE + "."))
+                .isEqualTo("Phone App (MQTT) on Billing.$1/1, Billing.$1.");
+        String others = "old." + QUEUE + " " + QUEUE + "-copy";
+        assertThat(StationName.inText(others)).isEqualTo(others);
+    }
+
+    @Test
+    void aSharedSubscriptionIsShownByItsShareName() {
+        assertThat(GroupLabel.of("billing." + HASH)).isEqualTo("billing (MQTT share 9618)");
+    }
+}
