@@ -29,6 +29,7 @@ public final class BoxDiagram extends CanvasControl {
     private static final double CORNER = 7;
     private static final double ARROW = 6;
     private static final double REVEAL_MARGIN = 12;
+    private static final double INDENT_MAX = 120;
     private static final double[] DASHES = {5, 4};
     private static final double[] SOLID = {};
 
@@ -117,6 +118,9 @@ public final class BoxDiagram extends CanvasControl {
         double factor = Math.clamp(heightFit < scaleMin ? widthFit : Math.min(widthFit, heightFit), scaleMin, 1);
         scale.setX(factor);
         scale.setY(factor);
+        // Only a large diagram is centered, so that a small one stays in place while it grows.
+        boxes.setLayoutX(Math.rint(Math.clamp((width - arrangement.width() * factor) / 2, 0, INDENT_MAX)));
+        boxes.setLayoutY(Math.rint(Math.clamp((height - arrangement.height() * factor) / 2, 0, INDENT_MAX)));
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.AS_NEEDED);
         scroll.setPannable(true);
     }
@@ -174,6 +178,7 @@ public final class BoxDiagram extends CanvasControl {
         scroll.layout();
         graphics.translate(
                 -Math.rint(scroll.getHvalue() * hiddenWidth()), -Math.rint(scroll.getVvalue() * hiddenHeight()));
+        graphics.translate(boxes.getLayoutX(), boxes.getLayoutY());
         graphics.scale(scale.getX(), scale.getY());
         graphics.setLineCap(StrokeLineCap.BUTT);
         arrangement.connectors().forEach(connector -> draw(graphics, palette.get(connector.color()), connector));

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.map;
 import dev.stationmaster.desktop.map.MapGraph.LineId;
 import dev.stationmaster.desktop.map.MapLayout.Shape;
 import dev.stationmaster.desktop.map.MapLayout.Track;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.eclipse.elk.alg.layered.LayeredLayoutProvider;
 import org.eclipse.elk.alg.layered.options.CycleBreakingStrategy;
 import org.eclipse.elk.alg.layered.options.LayeredOptions;
 import org.eclipse.elk.alg.layered.options.NodePlacementStrategy;
+import org.eclipse.elk.alg.layered.options.OrderingStrategy;
 import org.eclipse.elk.core.data.LayoutMetaDataService;
 import org.eclipse.elk.core.math.ElkPadding;
 import org.eclipse.elk.core.math.KVector;
@@ -32,7 +34,7 @@ import org.eclipse.elk.graph.util.ElkGraphUtil;
 /// Lays out a map from left to right with Eclipse ELK. Boxes without a line go into rows below it. Thread-safe.
 final class LayeredLayout {
     private static final double MARGIN = 12;
-    private static final double GAP = 10;
+    private static final double GAP = 18;
     private static final double ROW_WIDTH_MIN = 820;
 
     private LayeredLayout() {}
@@ -45,6 +47,10 @@ final class LayeredLayout {
             return withUnconnected(new MapLayout(shape, 0, MARGIN, Map.of(), Map.of()));
         }
         ElkNode graph = newGraph();
+        if (Collections.disjoint(previous.tracks().keySet(), shape.lines().keySet())) {
+            // Alphabetical, where that adds no crossing.
+            graph.setProperty(LayeredOptions.CONSIDER_MODEL_ORDER_STRATEGY, OrderingStrategy.PREFER_EDGES);
+        }
         Map<String, ElkNode> nodes = new HashMap<>();
         for (String id : connectedBoxes(shape, previous)) {
             ElkNode node = ElkGraphUtil.createNode(graph);

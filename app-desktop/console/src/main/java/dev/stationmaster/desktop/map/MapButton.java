@@ -73,7 +73,9 @@ final class MapButton extends Button {
                 Math.min(NAME_WIDTH_MAX, Ellipsis.width(VisibleText.line(box.label()), Fonts.strong(NAME_FONT_SIZE)))
                         + PADDING;
         for (String detail : MapText.widestDetails(box)) {
-            width = Math.max(width, detailWidth(detail) + 4);
+            width = Math.max(
+                    width,
+                    detailWidth(detail) + (MapSelection.isClient(box.members().getFirst()) ? PADDING : 4));
         }
         return new Dimension2D(Math.ceil(width), BOX_HEIGHT);
     }
