@@ -9,18 +9,23 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /// Gives a cluster something to show.
 @Command(
         name = "sample",
         mixinStandardHelpOptions = true,
-        description = "Generate sample traffic with lag, redeliveries and dead letters until Ctrl-C. The station "
-                + SampleTraffic.STATION + " is kept afterward.")
+        description =
+                "Run a chain of sample services with lag, redeliveries and dead letters until Ctrl-C. Their stations, such as "
+                        + SampleTraffic.STATION + ", are kept afterward.")
 final class SampleCommand implements Callable<Integer> {
     private static final long END_SECONDS = 10;
 
     @Mixin
     private final Remote remote = new Remote();
+
+    @Option(names = "--remove", description = "Delete the sample's stations and their messages instead.")
+    private boolean remove;
 
     private final CountDownLatch ended = new CountDownLatch(1);
 
@@ -30,6 +35,11 @@ final class SampleCommand implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> endBySignal(traffic), "end"));
         try (ApiClient api = remote.connect();
                 HttpConsoleLink link = new HttpConsoleLink(api.credentials())) {
+            if (remove) {
+                new SampleTraffic(link).remove();
+                say("removed", "Deleted the stations " + String.join(", ", SampleTraffic.STATIONS) + ".");
+                return 0;
+            }
             new SampleTraffic(link)
                     .run(() -> say(
                             "begun",
@@ -37,8 +47,8 @@ final class SampleCommand implements Callable<Integer> {
         } catch (InterruptedException signalled) {
             say(
                     "ended",
-                    "Sample traffic stopped. To delete the station, run: "
-                            + remote.shellCommand("station", "rm", SampleTraffic.STATION, "--yes"));
+                    "Sample traffic stopped. To delete its stations, run: "
+                            + remote.shellCommand("sample", "--remove"));
         } finally {
             ended.countDown();
         }

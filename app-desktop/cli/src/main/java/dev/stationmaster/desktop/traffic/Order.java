@@ -31,7 +31,7 @@ record Order(long id, String customer, double amount, String currency, String re
 
     /// The index of its customer's partition. Hashing so few customers would leave partitions without any.
     int partitionIndex(int partitions) {
-        return CUSTOMERS.indexOf(customer) % partitions;
+        return partitions == 1 ? 0 : CUSTOMERS.indexOf(customer) % partitions;
     }
 
     boolean isPayable() {

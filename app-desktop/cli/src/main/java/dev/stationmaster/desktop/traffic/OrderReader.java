@@ -11,10 +11,13 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /// Reads orders as a member of a consumer group.
-record OrderReader(String group, String name, Manner manner) implements Clerk {
+///
+/// @param next the station to which it passes the orders that it accepts; `""` for none
+record OrderReader(String station, String group, String name, Manner manner, String next) implements Clerk {
     private static final int BATCH = 8;
     private static final Duration FETCH_WAIT = Duration.ofMillis(250);
     private static final StationClient.Redelivery REDELIVERY = new StationClient.Redelivery(Duration.ofSeconds(15), 3);
@@ -46,7 +49,8 @@ record OrderReader(String group, String name, Manner manner) implements Clerk {
 
     @Override
     public void work(StationClient client) throws InterruptedException, IOException {
-        List<Integer> partitions = client.createMember(SampleTraffic.STATION, name, group, false, REDELIVERY);
+        List<Integer> partitions = client.createMember(station, name, group, false, REDELIVERY);
+        OrderProducer producer = next.isEmpty() ? null : OrderProducer.open(client, next, name);
         List<JetStreamSubscription> subscriptions = new ArrayList<>();
         for (int partition : partitions) {
             Clerk.untilDone(
@@ -54,23 +58,28 @@ record OrderReader(String group, String name, Manner manner) implements Clerk {
                     () -> subscriptions.add(client.connection()
                             .jetStream()
                             .subscribe(
-                                    StationClient.subject(SampleTraffic.STATION, partition),
-                                    PullSubscribeOptions.bind(
-                                            StationClient.stream(SampleTraffic.STATION, partition), group))));
+                                    StationClient.subject(station, partition),
+                                    PullSubscribeOptions.bind(StationClient.stream(station, partition), group))));
         }
         while (!Thread.interrupted()) {
             for (JetStreamSubscription subscription : subscriptions) {
-                Clerk.untilDone(client, () -> take(subscription.iterate(BATCH, FETCH_WAIT)));
+                Clerk.untilDone(client, () -> take(subscription.iterate(BATCH, FETCH_WAIT), producer));
             }
         }
     }
 
     /// Does not wait for a full batch: with order by key, each ack releases the next message of its customer.
-    private void take(Iterator<Message> messages) throws InterruptedException {
+    private void take(Iterator<Message> messages, @Nullable OrderProducer producer) throws InterruptedException {
         while (messages.hasNext()) {
             Message message = messages.next();
             Thread.sleep(manner.millis());
-            if (accepts(message)) {
+            Order order = parse(message);
+            if (manner == Manner.QUICK
+                    || (order != null
+                            && manner.accepts(order, message.metaData().deliveredCount()))) {
+                if (producer != null && order != null) {
+                    producer.send(order);
+                }
                 message.ack();
             } else {
                 message.nakWithDelay(AGAIN_AFTER);
@@ -78,16 +87,12 @@ record OrderReader(String group, String name, Manner manner) implements Clerk {
         }
     }
 
-    /// What somebody else has sent to the station and is no order becomes a dead letter.
-    private boolean accepts(Message message) {
-        if (manner == Manner.QUICK) {
-            return true;
-        }
+    /// Null for another client's message that is not an order.
+    private static @Nullable Order parse(Message message) {
         try {
-            Order order = Json.mapper().readValue(message.getData(), Order.class);
-            return order != null && manner.accepts(order, message.metaData().deliveredCount());
-        } catch (JacksonException none) {
-            return false;
+            return Json.mapper().readValue(message.getData(), Order.class);
+        } catch (JacksonException _) {
+            return null;
         }
     }
 }

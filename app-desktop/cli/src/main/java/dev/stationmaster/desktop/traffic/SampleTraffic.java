@@ -15,11 +15,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Some fifteen orders a second for station [#STATION], as two producers send them. The group `mailer` keeps up; the
-/// group `billing` has lag, redeliveries and a dead letter now and then.
+/// group `billing` has lag, redeliveries and a dead letter now and then. It passes the orders on to `shipping`, and
+/// that to `warehouse`, with the header `correlation-id`.
 ///
-/// It ends with its process at the latest. What it leaves is the station, with its messages, groups and dead letters.
+/// It ends with its process at the latest. It leaves the stations, with their messages, groups and dead letters.
 public final class SampleTraffic {
     public static final String STATION = "sample-orders";
+    private static final String PAYMENTS = "sample-payments";
+    private static final String SHIPMENTS = "sample-shipments";
+    public static final List<String> STATIONS = List.of(STATION, PAYMENTS, SHIPMENTS);
 
     private static final int PARTITIONS = 3;
     private static final int COPIES_MAX = 3;
@@ -36,16 +40,20 @@ public final class SampleTraffic {
     /// @param begun hears when all clients are there
     /// @throws LinkException when the station was removed, or no broker answers any more
     public void run(Runnable begun) throws InterruptedException {
-        makeStation();
-        markProblemsAsExpected();
+        for (String station : STATIONS) {
+            makeStation(station);
+            setProblemsExpected(station, true);
+        }
         // More than are used, or the traffic after this one would repeat ids, and its orders would not be stored.
         AtomicLong ids = new AtomicLong(Order.idBefore(System.currentTimeMillis() / 20));
         List<Clerk> clerks = List.of(
                 new OrderSender("web-shop", ids),
                 new OrderSender("phone-app", ids),
-                new OrderReader("mailer", "mailer-1", OrderReader.Manner.QUICK),
-                new OrderReader("billing", "billing-1", OrderReader.Manner.TROUBLED),
-                new OrderReader("billing", "billing-2", OrderReader.Manner.TROUBLED));
+                new OrderReader(STATION, "mailer", "mailer-1", OrderReader.Manner.QUICK, ""),
+                new OrderReader(STATION, "billing", "billing-1", OrderReader.Manner.TROUBLED, PAYMENTS),
+                new OrderReader(STATION, "billing", "billing-2", OrderReader.Manner.TROUBLED, PAYMENTS),
+                new OrderReader(PAYMENTS, "shipping", "shipping-1", OrderReader.Manner.QUICK, SHIPMENTS),
+                new OrderReader(SHIPMENTS, "warehouse", "warehouse-1", OrderReader.Manner.QUICK, ""));
         ConnectView where = link.connect();
         BlockingQueue<Exception> failures = new LinkedBlockingQueue<>();
         List<StationClient> clients = new ArrayList<>();
@@ -68,11 +76,26 @@ public final class SampleTraffic {
         }
     }
 
-    private void makeStation() {
+    /// Deletes those of its stations that exist, and their marks.
+    public void remove() {
+        for (String station : STATIONS) {
+            try {
+                link.removeStation(station);
+            } catch (LinkException refused) {
+                if (!refused.problem().code().equals("SM-STATION-UNKNOWN")) {
+                    throw refused;
+                }
+            }
+            setProblemsExpected(station, false);
+        }
+    }
+
+    private void makeStation(String station) {
+        int partitions = station.equals(STATION) ? PARTITIONS : 1;
         int copies = Math.min(COPIES_MAX, link.cluster().nodes().size());
         try {
             link.createStation(
-                    new StationRequest(STATION, null, null, PARTITIONS, copies, null, null, null, null, null));
+                    new StationRequest(station, null, null, partitions, copies, null, null, null, null, null));
         } catch (LinkException refused) {
             if (!refused.problem().code().equals("SM-STATION-EXISTS")) {
                 throw refused;
@@ -81,9 +104,9 @@ public final class SampleTraffic {
     }
 
     /// Nobody needs to act on the sample's lag and dead letters, or on its backlog once it has ended.
-    private void markProblemsAsExpected() {
+    private void setProblemsExpected(String station, boolean isExpected) {
         try {
-            link.setExpected(new AttentionView.Expected(AttentionView.Expected.ANY_KIND, STATION, STATION), true);
+            link.setExpected(new AttentionView.Expected(AttentionView.Expected.ANY_KIND, station, station), isExpected);
         } catch (LinkException refused) {
             // A gateway of an earlier release has no marks.
             if (!refused.problem().code().equals("SM-ROUTE-UNKNOWN")) {
@@ -111,13 +134,17 @@ public final class SampleTraffic {
                         ? said
                         : LinkException.refused("SM-SAMPLE", "Sample traffic stopped: " + failure.getMessage());
             }
-            try {
-                link.station(STATION);
-            } catch (LinkException absent) {
-                if (absent.problem().code().equals("SM-STATION-UNKNOWN")) {
-                    throw LinkException.refused(
-                            "SM-SAMPLE", "Sample traffic stopped because station " + STATION + " was deleted");
-                }
+            STATIONS.forEach(this::requireStation);
+        }
+    }
+
+    private void requireStation(String station) {
+        try {
+            link.station(station);
+        } catch (LinkException absent) {
+            if (absent.problem().code().equals("SM-STATION-UNKNOWN")) {
+                throw LinkException.refused(
+                        "SM-SAMPLE", "Sample traffic stopped because station " + station + " was deleted");
             }
         }
     }
