@@ -85,6 +85,7 @@ class GatewayArchitectureTest {
                         ROOT + ".consume..",
                         ROOT + ".compat..",
                         ROOT + ".cluster..",
+                        ROOT + ".map..",
                         ROOT + ".message..",
                         ROOT + ".schema..",
                         ROOT + ".station..",

@@ -52,11 +52,11 @@ import dev.stationmaster.gateway.connection.RoleIndex;
 import dev.stationmaster.gateway.connection.SdkClientNames;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectView;
-import dev.stationmaster.gateway.contract.SystemMapView;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.deadletter.MendQuery;
 import dev.stationmaster.gateway.definitions.DefinitionsApplier;
 import dev.stationmaster.gateway.definitions.DefinitionsExport;
+import dev.stationmaster.gateway.group.DispositionTimes;
 import dev.stationmaster.gateway.group.GroupAdmin;
 import dev.stationmaster.gateway.group.GroupQuery;
 import dev.stationmaster.gateway.group.GroupsQuery;
@@ -79,6 +79,7 @@ import dev.stationmaster.gateway.management.DeadLetterRoutes;
 import dev.stationmaster.gateway.management.DefinitionsRoutes;
 import dev.stationmaster.gateway.management.EventRoutes;
 import dev.stationmaster.gateway.management.ExchangeRoutes;
+import dev.stationmaster.gateway.management.FollowRoutes;
 import dev.stationmaster.gateway.management.GroupRoutes;
 import dev.stationmaster.gateway.management.HistoryRoutes;
 import dev.stationmaster.gateway.management.IntegrationRoutes;
@@ -107,8 +108,11 @@ import dev.stationmaster.gateway.management.StreamRoutes;
 import dev.stationmaster.gateway.management.TagRoutes;
 import dev.stationmaster.gateway.management.TopicRoutes;
 import dev.stationmaster.gateway.management.UserRoutes;
+import dev.stationmaster.gateway.map.MapQuery;
+import dev.stationmaster.gateway.map.MapSampler;
 import dev.stationmaster.gateway.message.ExportQuery;
 import dev.stationmaster.gateway.message.FieldReader;
+import dev.stationmaster.gateway.message.FollowQuery;
 import dev.stationmaster.gateway.message.GoodMessages;
 import dev.stationmaster.gateway.message.MessageBrowser;
 import dev.stationmaster.gateway.message.MessageRemoval;
@@ -268,7 +272,7 @@ final class Sites {
                 .with(new UserRoutes(
                         new UsersQuery(userAdmin, connz), userAdmin, new UserImpactQuery(userAdmin, stations))::addTo)
                 .with(connectionRoutes(connz)::addTo)
-                .with(new MapRoutes(_ -> new SystemMapView(List.of(), List.of(), List.of()))::addTo)
+                .with(mapRoutes(deadLetters, problems)::addTo)
                 .with(new MqttSessionRoutes(new MqttSessionAdmin(brokers.internal(), watch::look))::addTo)
                 .with(closedConnectionRoutes(connz)::addTo)
                 .with(new CompatUserRoutes(userAdmin, config.connectionToken())::addTo)
@@ -285,6 +289,14 @@ final class Sites {
                 .with(new PeekRoutes(new PeekQuery(brokers.internal(), stations, messages))::addTo)
                 .with(new MqttPublishRoutes(new TopicSender(brokers.internal()))::addTo)
                 .with(new MessageRoutes(messages, new ExportQuery(stations, browser), removal)::addTo)
+                .with(new FollowRoutes(new FollowQuery(
+                        stations,
+                        browser,
+                        shelf,
+                        messages,
+                        metadata.deadLetters(),
+                        watch,
+                        new DispositionTimes(watching.recordings())))::addTo)
                 .with(new ScheduleRoutes(
                         new SchedulesQuery(brokers.internal(), stations, shelf),
                         new ScheduleAdmin(brokers.internal(), stations, shelf, removal))::addTo)
@@ -359,6 +371,12 @@ final class Sites {
                         .map(data -> Path.of(data, "gateway"))
                         .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir"))),
                 audit);
+    }
+
+    private MapRoutes mapRoutes(DeadLetterAdmin deadLetters, AttentionList problems) {
+        MapSampler sampler = new MapSampler(
+                watch::look, brokers.internal(), watching.rows()::activeClients, metadata, deadLetters::counts);
+        return new MapRoutes(new MapQuery(sampler, problems));
     }
 
     private ConnectionRoutes connectionRoutes(ConnzReader connz) {

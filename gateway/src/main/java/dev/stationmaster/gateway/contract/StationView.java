@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param missing partitions that did not answer; they have null figures
 /// @param queue null unless the station is an AMQP queue
+/// @param subscribers the connected MQTT clients that read without a group; null if unknown
+/// @param producerLabels the names that clients wrote, by the producer names that the broker derived from them
 public record StationView(
         Settings settings,
         List<Producer> producers,
@@ -20,7 +22,13 @@ public record StationView(
         History history,
         long ageMillis,
         List<String> missing,
-        @Nullable DeclaredQueue queue) {
+        @Nullable DeclaredQueue queue,
+        @Nullable List<LiveSubscriber> subscribers,
+        Map<String, String> producerLabels) {
+    /// @param name the client ID; `""` for all those without one
+    /// @param perSecond null if unknown
+    public record LiveSubscriber(
+            String name, int connections, @Nullable Double perSecond) {}
 
     /// @param retention in words
     /// @param dlsStation station that dead letters are copied to, `""` for none
@@ -231,6 +239,35 @@ public record StationView(
         groups = List.copyOf(groups);
         deadLetterCauses = List.copyOf(deadLetterCauses);
         missing = List.copyOf(missing);
+        // A gateway of an earlier release omits them.
+        producerLabels = producerLabels == null ? Map.of() : Map.copyOf(producerLabels);
+    }
+
+    /// Without `subscribers` and `producerLabels`.
+    public StationView(
+            Settings settings,
+            List<Producer> producers,
+            List<Partition> partitions,
+            List<Group> groups,
+            @Nullable Long deadLetters,
+            List<Cause> deadLetterCauses,
+            History history,
+            long ageMillis,
+            List<String> missing,
+            @Nullable DeclaredQueue queue) {
+        this(
+                settings,
+                producers,
+                partitions,
+                groups,
+                deadLetters,
+                deadLetterCauses,
+                history,
+                ageMillis,
+                missing,
+                queue,
+                null,
+                Map.of());
     }
 
     public StationView with(History other) {
@@ -244,7 +281,9 @@ public record StationView(
                 other,
                 ageMillis,
                 missing,
-                queue);
+                queue,
+                subscribers,
+                producerLabels);
     }
 
     /// Without `queue`.
@@ -274,7 +313,9 @@ public record StationView(
                 .deadLetterCauses(deadLetterCauses)
                 .ageMillis(ageMillis)
                 .missing(missing)
-                .queue(queue);
+                .queue(queue)
+                .subscribers(subscribers)
+                .producerLabels(producerLabels);
     }
 
     /// Builds a value of [StationView].
@@ -289,6 +330,8 @@ public record StationView(
         private long ageMillis;
         private List<String> missing = List.of();
         private @Nullable DeclaredQueue queue;
+        private @Nullable List<LiveSubscriber> subscribers;
+        private Map<String, String> producerLabels = Map.of();
 
         private Builder(Settings settings, History history) {
             this.settings = settings;
@@ -335,6 +378,16 @@ public record StationView(
             return this;
         }
 
+        public Builder subscribers(@Nullable List<LiveSubscriber> value) {
+            subscribers = value;
+            return this;
+        }
+
+        public Builder producerLabels(Map<String, String> value) {
+            producerLabels = value;
+            return this;
+        }
+
         public StationView build() {
             return new StationView(
                     settings,
@@ -346,7 +399,9 @@ public record StationView(
                     history,
                     ageMillis,
                     missing,
-                    queue);
+                    queue,
+                    subscribers,
+                    producerLabels);
         }
     }
 }

@@ -1,13 +1,11 @@
 package dev.stationmaster.gateway.management;
 
 import dev.stationmaster.gateway.api.ConnectionEndpoints;
-import dev.stationmaster.gateway.contract.Rights;
-import dev.stationmaster.gateway.contract.SystemMapView;
-import java.util.function.Function;
-/// Serves [ConnectionEndpoints#MAP].
+import dev.stationmaster.gateway.map.MapQuery;
 
-public record MapRoutes(Function<Rights, SystemMapView> map) {
+/// Serves [ConnectionEndpoints#MAP].
+public record MapRoutes(MapQuery map) {
     public void addTo(ApiRouter router) {
-        router.add(ConnectionEndpoints.MAP, request -> map.apply(request.rights()));
+        router.add(ConnectionEndpoints.MAP, request -> map.view(request.rights()));
     }
 }

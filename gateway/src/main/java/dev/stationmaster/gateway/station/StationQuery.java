@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.station;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.OptionalRequests;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.history.History;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -37,6 +39,7 @@ public final class StationQuery {
     private final MetadataStores metadata;
     private final DeadLetterAdmin deadLetters;
     private final ProducersQuery producers;
+    private final OptionalRequests nodes;
     private final RecordingSettings recording;
 
     public StationQuery(
@@ -47,6 +50,7 @@ public final class StationQuery {
             DeadLetterAdmin deadLetters,
             BrokerLink brokers) {
         this.producers = new ProducersQuery(brokers);
+        this.nodes = new OptionalRequests(brokers);
         this.recording = new RecordingSettings(metadata.settings());
         this.history = history;
         this.stations = stations;
@@ -75,6 +79,7 @@ public final class StationQuery {
 
     private StationView view(Picture picture, StationFigures station, int historySeconds) {
         String wanted = station.name();
+        CompletableFuture<ProtocolPeers> peers = ProtocolPeers.request(nodes, wanted);
         Optional<List<ConsumerMember>> members = rows(() -> metadata.consumers().ofStation(wanted, ROWS_MAX));
         Map<String, Long> deadByGroup = countByGroup(wanted);
         return new StationView(
@@ -90,7 +95,9 @@ public final class StationQuery {
                 history(station, historySeconds),
                 picture.ageMillis(),
                 picture.silent(station),
-                picture.queues().of(wanted).orElse(null));
+                picture.queues().of(wanted).orElse(null),
+                peers.join().subscribers(),
+                peers.join().producerLabels());
     }
 
     /// Rows of the database, empty while it is away.

@@ -8,6 +8,7 @@ import dev.stationmaster.gateway.contract.RemovalCounts;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -20,6 +21,7 @@ public record GroupStats(
     /// of
     /// an older broker
     /// @param firstTs when the oldest message was stored, since 1970, and `lastTs` the newest; 0 if unknown
+    /// @param pushSubjects the deliver subjects of its push consumers, by their names
     public record Stream(
             String stream,
             long messages,
@@ -31,7 +33,35 @@ public record GroupStats(
             @Nullable List<Consumer> consumers,
             long firstTs,
             long lastTs,
-            @Nullable List<NatsReader> natsReaders) {
+            @Nullable List<NatsReader> natsReaders,
+            @Nullable Map<String, String> pushSubjects) {
+        /// Without `pushSubjects`.
+        public Stream(
+                String stream,
+                long messages,
+                long bytes,
+                long firstSeq,
+                long lastSeq,
+                long stored,
+                @Nullable Long lastEntry,
+                @Nullable List<Consumer> consumers,
+                long firstTs,
+                long lastTs,
+                @Nullable List<NatsReader> natsReaders) {
+            this(
+                    stream,
+                    messages,
+                    bytes,
+                    firstSeq,
+                    lastSeq,
+                    stored,
+                    lastEntry,
+                    consumers,
+                    firstTs,
+                    lastTs,
+                    natsReaders,
+                    null);
+        }
 
         /// Without its NATS readers.
         public Stream(
@@ -68,6 +98,10 @@ public record GroupStats(
 
         public List<Consumer> consumerList() {
             return consumers == null ? List.of() : consumers;
+        }
+
+        public Map<String, String> pushSubjectMap() {
+            return pushSubjects == null ? Map.of() : pushSubjects;
         }
 
         public List<NatsReader> natsReaderList() {

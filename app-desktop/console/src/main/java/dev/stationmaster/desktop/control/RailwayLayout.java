@@ -19,6 +19,16 @@ record RailwayLayout(double top, double pitch, int shown) {
     record Columns(double producer, double platform, double group) {
         private static final double NARROW = 720;
         private static final double WIDE = 1000;
+        private static final double LINE_MIN = 120;
+
+        /// Widens the outer columns toward the wanted widths, as far as the lines between the columns allow.
+        Columns widened(double width, double wantedProducer, double wantedGroup) {
+            double free = Math.max(0, width - 2 * SIDE - 2 * LINE_MIN - producer - platform - group);
+            double left = Math.max(0, Math.ceil(wantedProducer) - producer);
+            double right = Math.max(0, Math.ceil(wantedGroup) - group);
+            double toLeft = Math.floor(Math.min(left, Math.max(free / 2, free - right)));
+            return new Columns(producer + toLeft, platform, group + Math.floor(Math.min(right, free - toLeft)));
+        }
 
         boolean isNarrow() {
             return platform < 240;

@@ -127,6 +127,7 @@ public final class RailwayMap extends CanvasControl {
 
     @Override
     void layOver(Theme theme, double width, double height) {
+        columns = fittedColumns(width);
         figures.show(signs(theme.palette(), width, height), theme);
     }
 
@@ -223,7 +224,7 @@ public final class RailwayMap extends CanvasControl {
 
     @Override
     protected void draw(GraphicsContext graphics, Palette palette, double width, double height) {
-        columns = Columns.of(width);
+        columns = fittedColumns(width);
         heads(graphics, palette, width);
         inbound(graphics, palette, width, height);
         outbound(graphics, palette, width, height);
@@ -243,6 +244,25 @@ public final class RailwayMap extends CanvasControl {
         }
         more(graphics, palette, groupLeft(width), rows, plan.groups().size(), height);
         nobody(graphics, palette, width, height);
+    }
+
+    private Columns fittedColumns(double width) {
+        double producer = plan.producers().stream()
+                .limit(RailwayLayout.ROWS)
+                .mapToDouble(each -> Ellipsis.width(each.name(), Fonts.strong(13)) + 44)
+                .max()
+                .orElse(0);
+        double group = plan.groups().stream()
+                .limit(RailwayLayout.ROWS)
+                .mapToDouble(each -> Ellipsis.width(each.name(), Fonts.strong(13)) + besideName(each))
+                .max()
+                .orElse(0);
+        return Columns.of(width).widened(width, producer, group);
+    }
+
+    /// The width that a group's margins and member count take.
+    private static double besideName(Group group) {
+        return 38 + Math.ceil(Ellipsis.width(group.members(), Fonts.text(12)));
     }
 
     private void heads(GraphicsContext graphics, Palette palette, double width) {
@@ -350,14 +370,16 @@ public final class RailwayMap extends CanvasControl {
         }
     }
 
-    private static double delivered(Platform platform, int group) {
+    private double delivered(Platform platform, int group) {
         for (Tick tick : platform.ticks()) {
             Double rate = tick.perSecond();
             if (tick.group() == group && rate != null && rate >= RailwayPlan.RATE_MIN) {
                 return rate;
             }
         }
-        return 0;
+        double live =
+                plan.groups().get(group).livePerSecond() / plan.platforms().size();
+        return live >= RailwayPlan.RATE_MIN ? live : 0;
     }
 
     private static void line(
@@ -461,7 +483,14 @@ public final class RailwayMap extends CanvasControl {
         box(graphics, palette.get("raised"), index == chosen ? colour : border, x, y, columns.group(), GROUP_HEIGHT);
         graphics.setFill(colour);
         graphics.fillRoundRect(x, y + 14, 4, GROUP_HEIGHT - 28, 3, 3);
-        left(graphics, Fonts.strong(13), palette.get("text"), group.name(), x + 16, y + 19, columns.group() - 100);
+        left(
+                graphics,
+                Fonts.strong(13),
+                palette.get("text"),
+                group.name(),
+                x + 16,
+                y + 19,
+                columns.group() - besideName(group));
         right(graphics, Fonts.text(12), palette.get("muted"), group.members(), x + columns.group() - 12, y + 19);
         stop(graphics, colour, palette.get("surface"), x - GROUP_STOP_GAP, y + GROUP_HEIGHT / 2 - 2);
     }

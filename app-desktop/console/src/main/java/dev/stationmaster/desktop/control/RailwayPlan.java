@@ -62,7 +62,19 @@ public record RailwayPlan(
     /// @param line such as `oldest 0.1 s · steady`
     /// @param warned whether it needs someone to look
     /// @param protocols such as `MQTT, AMQP`; left out where the headline needs the space
-    public record Group(String name, String members, String headline, String line, boolean warned, String protocols) {
+    /// @param livePerSecond what a subscriber without a group receives; 0 for a group, whose ticks have its rates
+    public record Group(
+            String name,
+            String members,
+            String headline,
+            String line,
+            boolean warned,
+            String protocols,
+            double livePerSecond) {
+        public Group(String name, String members, String headline, String line, boolean warned, String protocols) {
+            this(name, members, headline, line, warned, protocols, 0);
+        }
+
         /// A group whose members all use NATS.
         public Group(String name, String members, String headline, String line, boolean warned) {
             this(name, members, headline, line, warned, "");

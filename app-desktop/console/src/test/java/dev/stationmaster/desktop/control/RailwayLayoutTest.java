@@ -28,6 +28,13 @@ class RailwayLayoutTest {
         assertThat(RailwayLayout.wantedHeight(plan(50))).isEqualTo(RailwayLayout.wantedHeight(plan(8)));
     }
 
+    @Test
+    void longNamesTakeTheFreeWidthOnly() {
+        assertThat(RailwayLayout.Columns.of(1040).widened(1040, 100, 260))
+                .isEqualTo(new RailwayLayout.Columns(200, 250, 260));
+        assertThat(RailwayLayout.Columns.of(720).widened(720, 900, 900)).isEqualTo(RailwayLayout.Columns.of(720));
+    }
+
     private static RailwayPlan plan(int groups) {
         return new RailwayPlan(
                 List.of(),

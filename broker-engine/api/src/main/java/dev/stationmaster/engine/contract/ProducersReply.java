@@ -14,7 +14,7 @@ public record ProducersReply(List<Producer> producers, List<Integer> missing) {
 
     /// @param name that the messages say, or the client's own; `""` when it has none
     /// @param lang of the client, `""` when it did not say
-    /// @param connections that published in the last minute
+    /// @param connections that are open and published in the last minute
     /// @param perSecond messages stored, over the last seconds, by the partition's number
     /// @param lastMillis when it published last
     /// @param rejectedPerSecond messages rejected by the schema; null from nodes of earlier releases

@@ -212,6 +212,12 @@ public final class Ingest implements StreamSink {
     /// Stores a message of a client inside this node, and reports the outcome once, on any thread. The caller has
     /// validated its schema, and its headers except for a station's TTL and schedule.
     public void append(StreamRef stream, Message message, ClientIdentity from, OutcomeHandler handler) {
+        append(stream, message, from, false, handler);
+    }
+
+    /// @param isRouted whether an exchange chose the stream
+    public void append(
+            StreamRef stream, Message message, ClientIdentity from, boolean isRouted, OutcomeHandler handler) {
         List<Header> said = HeaderBlock.headersOf(message.headers(), "Nats-");
         if (isReplayed(said)) {
             replay(stream, message, handler);
@@ -241,11 +247,15 @@ public final class Ingest implements StreamSink {
                 stream,
                 new PartitionCommand.Append(stream.id(), stored.subject(), stored.headers(), stored.payload(), rules),
                 !directory.isInMemory(stream),
-                counted(publishers.of(stream.id(), message, from), outcome -> {
+                counted(publishers.of(stream.id(), message, from, isRouted), outcome -> {
                     rejections.onOutcome(outcome);
                     handler.onOutcome(outcome);
                     acks.onOutcome();
                 }));
+    }
+
+    public Publishers publishers() {
+        return publishers;
     }
 
     /// As [SchemaCheck#validateAttached], and counts a rejection.

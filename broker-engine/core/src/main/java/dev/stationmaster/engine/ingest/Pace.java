@@ -40,6 +40,16 @@ final class Pace {
         return counted / over * 1e9;
     }
 
+    /// As [#perSecond] once nothing more can happen. A short burst is spread over one window, so that the rates of
+    /// many short-lived publishers add up to their true rate.
+    synchronized double perSecondAfterEnd(long now) {
+        if (last - begun >= WINDOW_NANOS) {
+            return perSecond(now);
+        }
+        moveTo(now);
+        return now - last < WINDOW_NANOS ? (here + former) * 1e9 / WINDOW_NANOS : 0;
+    }
+
     /// When something happened last, or when the counting began.
     synchronized long last() {
         return last;

@@ -10,6 +10,7 @@ import dev.stationmaster.engine.meta.PartitionNames;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.time.Ticker;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,29 +37,94 @@ public final class Publishers implements RejectionCounter {
     private final Map<String, LongAdder> rejectedTotals = new ConcurrentHashMap<>();
     private final RecentRejections recentRejections;
 
-    private record Key(long streamId, ClientIdentity client, String producer, boolean isRejected) {}
+    private final Map<ExchangeKey, Pace> exchangePaces = new ConcurrentHashMap<>();
+    private volatile Predicate<ClientIdentity> isConnected = _ -> true;
+
+    /// When a full table may be searched for idle entries again.
+    private volatile long nextEvictionNanos;
+
+    /// @param isRouted whether an exchange chose the stream
+    private record Key(long streamId, ClientIdentity client, String producer, boolean isRejected, boolean isRouted) {}
+
+    private record ExchangeKey(ClientIdentity client, String exchange) {}
+
+    /// What a client sends to a stream or an exchange that it chose itself.
+    ///
+    /// @param exchange `""` for a stream
+    public record Outflow(
+            long clientId, long streamId, String exchange, String producer, double perSecond, long lastMillis) {}
 
     public Publishers(Ticker ticker) {
         this.ticker = ticker;
+        this.nextEvictionNanos = ticker.nanos();
         this.recentRejections = new RecentRejections(ticker);
     }
 
     /// What counts the messages of a publisher, null where there are too many to count.
     @Nullable
     Pace of(long streamId, Message message, ClientIdentity from) {
-        return pace(new Key(streamId, from, producer(message, from), false));
+        return of(streamId, message, from, false);
     }
 
-    private @Nullable Pace pace(Key key) {
-        Pace known = paces.get(key);
+    @Nullable
+    Pace of(long streamId, Message message, ClientIdentity from, boolean isRouted) {
+        return pace(paces, new Key(streamId, from, producer(message, from), false, isRouted));
+    }
+
+    /// Sets the test for whether a client's connection is still open.
+    public void trackConnections(Predicate<ClientIdentity> isOpen) {
+        isConnected = isOpen;
+    }
+
+    /// Counts a message that a client published to an AMQP exchange.
+    public void countExchange(ClientIdentity from, String exchange) {
+        Pace pace = pace(exchangePaces, new ExchangeKey(from, exchange));
+        if (pace != null) {
+            pace.count(ticker.nanos());
+        }
+    }
+
+    /// Whether further publishers are not counted.
+    public boolean isFull() {
+        return Math.max(paces.size(), exchangePaces.size()) >= COUNT_MAX;
+    }
+
+    /// Those of the applications that are or were connected to one node.
+    public List<Outflow> outflows(int node) {
+        long now = ticker.nanos();
+        Predicate<ClientIdentity> isWanted = client -> client.node() == node && !client.internal();
+        List<Outflow> all = new ArrayList<>();
+        paces.forEach((key, pace) -> {
+            if (isWanted.test(key.client) && !key.isRouted) {
+                double rate = key.isRejected ? 0 : rate(key.client, pace, now);
+                all.add(new Outflow(
+                        key.client.clientId(), key.streamId, "", key.producer, rate, epochMillis(now - pace.last())));
+            }
+        });
+        exchangePaces.forEach((key, pace) -> {
+            if (isWanted.test(key.client)) {
+                double rate = rate(key.client, pace, now);
+                all.add(new Outflow(key.client.clientId(), 0, key.exchange, "", rate, epochMillis(now - pace.last())));
+            }
+        });
+        return all;
+    }
+
+    private double rate(ClientIdentity client, Pace pace, long now) {
+        return isConnected.test(client) ? pace.perSecond(now) : pace.perSecondAfterEnd(now);
+    }
+
+    private <K> @Nullable Pace pace(Map<K, Pace> table, K key) {
+        Pace known = table.get(key);
         if (known != null) {
             return known;
         }
-        if (paces.size() >= COUNT_MAX) {
-            long now = ticker.nanos();
-            paces.values().removeIf(pace -> now - pace.last() > LATELY_NANOS);
+        long now = ticker.nanos();
+        if (table.size() >= COUNT_MAX && now - nextEvictionNanos >= 0) {
+            nextEvictionNanos = now + TimeUnit.SECONDS.toNanos(1);
+            table.values().removeIf(pace -> now - pace.last() > LATELY_NANOS);
         }
-        return paces.size() >= COUNT_MAX ? null : paces.computeIfAbsent(key, _ -> new Pace(ticker.nanos()));
+        return table.size() >= COUNT_MAX ? null : table.computeIfAbsent(key, _ -> new Pace(now));
     }
 
     /// Counts a message that its stream has, now or from before.
@@ -69,7 +136,7 @@ public final class Publishers implements RejectionCounter {
 
     @Override
     public void countRejected(StreamRef partition, String producer, ClientIdentity from) {
-        Pace pace = pace(new Key(partition.id(), from, producer, true));
+        Pace pace = pace(paces, new Key(partition.id(), from, producer, true, false));
         if (pace != null) {
             pace.count(ticker.nanos());
         }
@@ -117,15 +184,18 @@ public final class Publishers implements RejectionCounter {
     public List<Producer> of(Map<Long, Integer> partitions) {
         Map<String, List<Map.Entry<Key, Pace>>> byName = paces.entrySet().stream()
                 .filter(entry -> partitions.containsKey(entry.getKey().streamId))
-                .collect(Collectors.groupingBy(entry -> entry.getKey().producer));
+                .collect(Collectors.groupingBy(entry -> shownName(entry.getKey())));
         long now = ticker.nanos();
         return byName.entrySet().stream()
                 .map(entry -> producer(entry.getKey(), entry.getValue(), partitions, now))
                 .toList();
     }
 
-    private static Producer producer(
-            String name, List<Map.Entry<Key, Pace>> places, Map<Long, Integer> partitions, long now) {
+    private static String shownName(Key key) {
+        return GeneratedNames.isProducer(key.producer, key.client) ? "" : key.producer;
+    }
+
+    private Producer producer(String name, List<Map.Entry<Key, Pace>> places, Map<Long, Integer> partitions, long now) {
         Set<ClientIdentity> lately = new HashSet<>();
         Map<Integer, Double> rates = new HashMap<>();
         long sinceLast = Long.MAX_VALUE;
@@ -133,11 +203,11 @@ public final class Publishers implements RejectionCounter {
         double rejectedPerSecond = 0;
         for (Map.Entry<Key, Pace> place : places) {
             long since = now - place.getValue().last();
-            if (since < LATELY_NANOS) {
+            if (since < LATELY_NANOS && isConnected.test(place.getKey().client)) {
                 lately.add(place.getKey().client);
             }
             sinceLast = Math.min(sinceLast, since);
-            double rate = place.getValue().perSecond(now);
+            double rate = rate(place.getKey().client, place.getValue(), now);
             if (place.getKey().isRejected) {
                 sinceRejected = Math.min(sinceRejected, since);
                 rejectedPerSecond += rate;

@@ -101,6 +101,10 @@ final class GroupStats {
             LedgerStats.add(figures, consumer);
             DeliveryReports.addStats(figures, consumer);
             consumers.add(figures);
+            if (consumer.config().isPush()) {
+                json.withObjectProperty("pushSubjects")
+                        .put(consumer.name(), consumer.config().deliverSubject());
+            }
             natsReaders(consumer)
                     .limit(NATS_READERS_MAX)
                     .forEach(reader -> json.withArrayProperty("natsReaders")

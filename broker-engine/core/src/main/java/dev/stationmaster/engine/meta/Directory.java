@@ -83,4 +83,9 @@ public interface Directory {
 
     /// Raft index of the last applied change.
     long version();
+
+    /// The streams of this account that a stream mirrors or has as sources.
+    default List<String> origins(StreamRef stream) {
+        return List.of();
+    }
 }

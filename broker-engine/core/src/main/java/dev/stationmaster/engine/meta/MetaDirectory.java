@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What this node has applied of the meta group. The group's loop changes it, everybody reads; a look-up beside a
@@ -246,6 +247,16 @@ public final class MetaDirectory implements Directory {
     public StreamFeatures featuresOf(StreamRef stream) {
         MetaState.Owner owner = plain.get(stream.name());
         return owner == null ? StreamFeatures.NONE : owner.template().features();
+    }
+
+    @Override
+    public List<String> origins(StreamRef stream) {
+        return Stream.ofNullable(plain.get(stream.name()))
+                .map(MetaState.Owner::template)
+                .flatMap(config -> Stream.concat(Stream.ofNullable(config.mirror()), config.sources().stream()))
+                .filter(source -> source.external() == null)
+                .map(StreamSource::name)
+                .toList();
     }
 
     @Override

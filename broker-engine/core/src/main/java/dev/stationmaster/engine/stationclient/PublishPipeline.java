@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class PublishPipeline {
     private static final int IN_FLIGHT_MAX = 1024;
     private static final long IN_FLIGHT_BYTES_MAX = 16L << 20;
+    private static final String TOPIC_EXCHANGE = "amq.topic";
     private static final int KEY_BYTES_MAX = 4096;
     private static final long DEAD_LETTER_WAIT_SECONDS = 10;
     private static final long ROUTER_WAIT_SECONDS = 5;
@@ -114,8 +115,8 @@ final class PublishPipeline {
         }
     }
 
-    void publishCopy(Publication publication, Consumer<PublishResult> callback) {
-        trySend(enqueue(publication, callback), publication, "");
+    void publishCopy(Publication publication, boolean isRouted, Consumer<PublishResult> callback) {
+        trySend(enqueue(publication, callback), publication, "", isRouted);
     }
 
     private InFlight enqueue(Publication publication, Consumer<PublishResult> callback) {
@@ -146,7 +147,7 @@ final class PublishPipeline {
         String topic = publication.isTopicKey() && publication.key().isPresent()
                 ? new TopicAddress(publication.station(), publication.key()).topic()
                 : "";
-        if (trySend(publish, publication, topic) && router != null) {
+        if (trySend(publish, publication, topic, false) && router != null) {
             sendCopies(publish, router.copiesOf(publication, topics), topic);
         }
     }
@@ -177,18 +178,19 @@ final class PublishPipeline {
         if (copies.isEmpty()) {
             return;
         }
+        backend.ingest().publishers().countExchange(identity, TOPIC_EXCHANGE);
         original.copies = new ArrayList<>(copies.size());
         for (Publication publication : copies) {
             InFlight copy = new InFlight(original.bytes, original.callback);
             original.copies.add(copy);
             inFlightCopies++;
             inFlightBytes += copy.bytes;
-            trySend(copy, publication, idScope);
+            trySend(copy, publication, idScope, true);
         }
     }
 
     /// @return false if this node refused it
-    private boolean trySend(InFlight publish, Publication publication, String idScope) {
+    private boolean trySend(InFlight publish, Publication publication, String idScope, boolean isRouted) {
         StationRef station = backend.station(publication.station());
         if (station == null) {
             String reason = "station " + publication.station() + " does not exist";
@@ -225,7 +227,12 @@ final class PublishPipeline {
             return false;
         }
         backend.ingest()
-                .append(partition, message, identity, outcome -> complete(publish, resultOf(outcome, partition)));
+                .append(
+                        partition,
+                        message,
+                        identity,
+                        isRouted,
+                        outcome -> complete(publish, resultOf(outcome, partition)));
         return true;
     }
 

@@ -203,7 +203,17 @@ public final class StationClient {
     /// As [#publish] without checking the right: for a copy that another user, who may write to the station, has asked
     /// for with a binding.
     public void publishCopy(Publication publication, Consumer<PublishResult> onResult) {
-        publishes.publishCopy(publication, onResult);
+        publishCopy(publication, true, onResult);
+    }
+
+    /// @param isRouted false if the client named the station itself
+    public void publishCopy(Publication publication, boolean isRouted, Consumer<PublishResult> onResult) {
+        publishes.publishCopy(publication, isRouted, onResult);
+    }
+
+    /// Counts a message that this client published to an AMQP exchange.
+    public void countExchange(String exchange) {
+        backend.ingest().publishers().countExchange(identity, exchange);
     }
 
     /// False while 1,024 publishes or 16 MiB are in flight, or the node is congested: stop reading the socket.
@@ -303,6 +313,7 @@ public final class StationClient {
                 }
                 TopicListener listener = new TopicListener(this, station, onAvailable);
                 listeners.add(listener);
+                services.listeners().add(listener);
                 listener.open(filters, fromStart ? Collections.nCopies(last.size(), 0L) : last, last);
                 return listener;
             });
@@ -377,6 +388,7 @@ public final class StationClient {
 
     void onClosed(TopicListener listener) {
         listeners.remove(listener);
+        services.listeners().remove(listener);
     }
 
     StationServices services() {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.contract.ClientFlows;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.meta.StationRef;
 import dev.stationmaster.engine.meta.StreamRef;
@@ -24,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// What the [StationClient]s of one node share. It has one thread, for listeners, record views and work without a
@@ -50,6 +52,7 @@ public final class StationServices implements AutoCloseable {
     private final AtomicInteger pullers = new AtomicInteger();
     private final AtomicLong listenerBytes = new AtomicLong();
     private final Map<String, RecordTable> tables = new ConcurrentHashMap<>();
+    private final Set<TopicListener> listeners = ConcurrentHashMap.newKeySet();
     private final Set<Runnable> stationWatchers = ConcurrentHashMap.newKeySet();
 
     /// Set before the first client is opened.
@@ -267,6 +270,19 @@ public final class StationServices implements AutoCloseable {
 
     StreamReader reader() {
         return reader;
+    }
+
+    /// What the open listeners receive, by client ID.
+    public Map<Long, List<ClientFlows.Listening>> listening() {
+        long now = System.nanoTime();
+        return listeners.stream()
+                .collect(Collectors.groupingBy(
+                        TopicListener::clientId,
+                        Collectors.mapping(listener -> listener.sample(now), Collectors.toList())));
+    }
+
+    Set<TopicListener> listeners() {
+        return listeners;
     }
 
     AtomicLong listenerBytes() {

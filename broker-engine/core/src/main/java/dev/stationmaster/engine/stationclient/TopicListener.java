@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.contract.ClientFlows;
 import dev.stationmaster.engine.jsapi.ReadPage;
 import dev.stationmaster.engine.jsapi.ReadRequest;
 import dev.stationmaster.engine.meta.StationRef;
@@ -27,6 +28,8 @@ public final class TopicListener {
     private static final int SMALL_BUFFER_BYTES = 4096;
     private static final int CATCH_UP_BYTES = 128 * 1024;
     private static final int MESSAGE_OVERHEAD_BYTES = 128;
+    private static final double SAMPLE_SECONDS_MIN = 2;
+    private static final double SAMPLE_SECONDS_MAX = 15;
 
     private final StationClient client;
     private final StationServices services;
@@ -48,6 +51,9 @@ public final class TopicListener {
     private boolean isAwaited = true;
     private boolean isBehind;
     private boolean isClosed;
+    private long polledSinceSample;
+    private long sampledNanos = System.nanoTime();
+    private @Nullable Double perSecond;
 
     /// The listener's position in one partition.
     final class Cursor {
@@ -134,6 +140,7 @@ public final class TopicListener {
                     return Optional.empty();
                 }
                 count(-sizeOf(message));
+                polledSinceSample++;
             }
             if (!message.isExpired()) {
                 return Optional.of(message);
@@ -180,6 +187,23 @@ public final class TopicListener {
             behind.clear();
             cursors.forEach(services::detach);
         });
+    }
+
+    long clientId() {
+        return client.identity().clientId();
+    }
+
+    /// With the rate since the previous sample, which is unknown if that was long ago. Any thread.
+    synchronized ClientFlows.Listening sample(long nowNanos) {
+        double seconds = (nowNanos - sampledNanos) / 1e9;
+        if (seconds >= SAMPLE_SECONDS_MIN) {
+            perSecond = seconds <= SAMPLE_SECONDS_MAX || polledSinceSample == 0
+                    ? (Double) (polledSinceSample / seconds)
+                    : null;
+            polledSinceSample = 0;
+            sampledNanos = nowNanos;
+        }
+        return new ClientFlows.Listening(station.name(), perSecond);
     }
 
     private void place(Cursor cursor) {

@@ -52,6 +52,17 @@ class PublishersTest {
     }
 
     @Test
+    void shortLivedClientsHaveNoConnectionsAndTheirTrueRate() {
+        publishers.trackConnections(_ -> false);
+        for (int client = 1; client <= 20; client++) {
+            publish(7, "cron", client, 1, 1);
+        }
+
+        assertThat(named("cron").connections()).isZero();
+        assertThat(named("cron").perSecond().get(1)).isCloseTo(1, within(0.01));
+    }
+
+    @Test
     void whoPublishesNoMoreIsIdle() {
         publish(7, "import", 1, 50, 5);
         long last = named("import").lastMillis();

@@ -2,12 +2,14 @@ package dev.stationmaster.engine.boot;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.amqp.AmqpProvider;
+import dev.stationmaster.engine.contract.ClientFlows;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.grpc.GrpcProvider;
 import dev.stationmaster.engine.meta.LeaderDuty;
 import dev.stationmaster.engine.mqtt.MqttProvider;
 import dev.stationmaster.engine.net.EventLoops;
 import dev.stationmaster.engine.net.ReassemblyBudget;
+import dev.stationmaster.engine.protocolserver.FlowApi;
 import dev.stationmaster.engine.protocolserver.ProtocolApi;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.protocolserver.ProtocolHost;
@@ -63,6 +65,7 @@ final class ProtocolPart implements ProtocolHost, AutoCloseable {
     synchronized void bind(SessionServices sessionServices, EventLoops eventLoops) {
         sessions = sessionServices;
         if (backend != null) {
+            new FlowApi(backend, sessionServices.registry(), this::listening).serve();
             providers.forEach(provider ->
                     provider.bind(config.clientHost(), eventLoops, parts.terms().tls()));
         }
@@ -113,6 +116,10 @@ final class ProtocolPart implements ProtocolHost, AutoCloseable {
             throw new IllegalStateException("The client ports are not bound yet");
         }
         return new ProtocolContext(sessions, stations(), new ProtocolMeters(parts.metrics(), protocol), reassembly);
+    }
+
+    private synchronized Map<Long, List<ClientFlows.Listening>> listening() {
+        return stations == null ? Map.of() : stations.listening();
     }
 
     synchronized StationServices stations() {

@@ -64,8 +64,11 @@ final class OverviewPane {
         map.onGroup(group -> model.chosenGroupProperty().set(group));
         if (desk.session().rights().manages()) {
             map.onProducer(index -> desk.navigator()
-                    .go(Place.Connections.ofProducer(
-                            model.name(), producers.get(index).name())));
+                    .go(
+                            producers.get(index).name().isEmpty()
+                                    ? Place.Connections.ofStation(model.name())
+                                    : Place.Connections.ofProducer(
+                                            model.name(), producers.get(index).name())));
         }
         history = new StationCharts(desk, life, model.name(), clock);
         HBox charts = new HBox(12, sized(history.card()), sized(deadLetters()));
@@ -94,7 +97,7 @@ final class OverviewPane {
         queue.setText(view.queue() == null ? "" : VisibleText.line(describe(view.queue())));
         map.show(
                 StationMap.plan(view, now),
-                view.groups().size() > 1 && model.chosenGroupProperty().get() > 0 ? chosen : -1,
+                chosen > 0 && chosen == model.chosenGroupProperty().get() ? chosen : -1,
                 StationMap.summary(view),
                 StationTable.facts(view, now));
         String group = view.groups().isEmpty() ? "" : view.groups().get(chosen).name();

@@ -9,11 +9,13 @@ import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.UnreadText;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.StationView;
+import dev.stationmaster.gateway.contract.StationView.LiveSubscriber;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Turns a station into the plan of its railway map, and into the words that say the same.
@@ -30,12 +32,15 @@ final class StationMap {
         boolean isWhole = view.partitions().stream().allMatch(partition -> partition.lastSeq() != null);
         return new RailwayPlan(
                 view.producers().stream()
-                        .map(producer -> producer(producer, nowMillis))
+                        .map(producer -> producer(view, producer, nowMillis))
                         .toList(),
                 view.partitions().stream()
                         .map(partition -> platform(partition, view.groups()))
                         .toList(),
-                view.groups().stream().map(group -> group(group, nowMillis)).toList(),
+                Stream.concat(
+                                view.groups().stream().map(group -> group(group, nowMillis)),
+                                subscribers(view).stream().map(StationMap::subscriber))
+                        .toList(),
                 t(isWhole ? "map.no.producers" : "map.unknown"),
                 t(isWhole ? "map.no.groups" : "map.unknown"));
     }
@@ -113,9 +118,9 @@ final class StationMap {
         return trend > 0 ? t("map.rising", Figures.rate(trend)) : t("map.falling", Figures.rate(-trend));
     }
 
-    private static RailwayPlan.Producer producer(StationView.Producer producer, long nowMillis) {
+    private static RailwayPlan.Producer producer(StationView view, StationView.Producer producer, long nowMillis) {
         return new RailwayPlan.Producer(
-                name(producer),
+                name(view, producer),
                 connections(producer),
                 flow(producer, nowMillis),
                 producer.partitions(),
@@ -128,11 +133,11 @@ final class StationMap {
         return producer.lang().isEmpty() ? line : line + " · " + sdk(producer);
     }
 
-    static String name(StationView.Producer producer) {
+    static String name(StationView view, StationView.Producer producer) {
         return switch (producer.name()) {
             case "" -> t("map.unnamed");
             case DEAD_LETTERS -> t("map.letters");
-            default -> producer.name();
+            default -> view.producerLabels().getOrDefault(producer.name(), GroupLabel.of(producer.name()));
         };
     }
 
@@ -221,6 +226,21 @@ final class StationMap {
                 unread.isEmpty() ? progress : unread,
                 warned(group),
                 protocols(group));
+    }
+
+    static List<LiveSubscriber> subscribers(StationView view) {
+        return Objects.requireNonNullElse(view.subscribers(), List.of());
+    }
+
+    static RailwayPlan.Group subscriber(LiveSubscriber subscriber) {
+        return new RailwayPlan.Group(
+                subscriber.name().isEmpty() ? t("map.unnamed") : subscriber.name(),
+                subscriber.connections() > 1 ? t("map.connections", subscriber.connections()) : "",
+                t("map.rate", Figures.rate(subscriber.perSecond())),
+                t("map.subscriber"),
+                false,
+                ClientText.of("mqtt"),
+                Objects.requireNonNullElse(subscriber.perSecond(), 0.0));
     }
 
     /// `MQTT, AMQP`, or `""` if all members use NATS.

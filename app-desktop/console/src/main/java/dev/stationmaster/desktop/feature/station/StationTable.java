@@ -52,7 +52,7 @@ final class StationTable {
         for (StationView.Producer producer : view.producers()) {
             lines.add(new Line(
                     t("map.table.producer"),
-                    StationMap.name(producer),
+                    StationMap.name(view, producer),
                     StationMap.connections(producer),
                     StationMap.rejected(List.of(producer), nowMillis),
                     "",
@@ -83,6 +83,15 @@ final class StationTable {
                     t("map.lag", Figures.count(group.lag())),
                     oldest == null ? "" : t("map.oldest", Figures.span(nowMillis - oldest)),
                     Figures.rate(group.outPerSecond())));
+        }
+        for (StationView.LiveSubscriber subscriber : StationMap.subscribers(view)) {
+            lines.add(new Line(
+                    t("map.subscriber"),
+                    StationMap.subscriber(subscriber).name(),
+                    t("map.connections", subscriber.connections()),
+                    "",
+                    "",
+                    Figures.rate(subscriber.perSecond())));
         }
         return lines;
     }

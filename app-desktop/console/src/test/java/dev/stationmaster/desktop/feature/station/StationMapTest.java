@@ -181,4 +181,17 @@ class StationMapTest {
                         .contains(group.members())
                         .contains(group.headline()));
     }
+
+    @Test
+    void liveSubscribersAndTheClientsOwnNamesAreOnTheMap() {
+        StationView mqtt = view.toBuilder()
+                .subscribers(List.of(new StationView.LiveSubscriber("wall-panel", 1, 2.0)))
+                .producerLabels(Map.of("import", "Door Bell"))
+                .build();
+        RailwayPlan drawn = StationMap.plan(mqtt, PreviewLink.NOW);
+
+        assertThat(drawn.producers().getLast().name()).isEqualTo("Door Bell");
+        assertThat(drawn.groups().getLast().name()).isEqualTo("wall-panel");
+        assertThat(StationTable.facts(mqtt, PreviewLink.NOW).rows().getLast()).contains("wall-panel", "1 connection");
+    }
 }

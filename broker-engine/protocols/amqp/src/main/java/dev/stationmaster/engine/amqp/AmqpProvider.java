@@ -2,6 +2,7 @@ package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.engine.contract.AmqpRequests;
+import dev.stationmaster.engine.contract.ExchangeLinks;
 import dev.stationmaster.engine.contract.QueueListing;
 import dev.stationmaster.engine.contract.StoppedRoutes;
 import dev.stationmaster.engine.protocolserver.ChannelProvider;
@@ -40,7 +41,12 @@ public final class AmqpProvider extends ChannelProvider<AmqpServer> {
 
     @Override
     public void serve(ProtocolApi api) {
-        new ExchangeApi(api, this::server, () -> Optional.ofNullable(started)).serve(api);
+        ExchangeApi exchanges = new ExchangeApi(api, this::server, () -> Optional.ofNullable(started));
+        exchanges.serve(api);
+        api.serve(
+                ExchangeLinks.SUBJECT,
+                Object.class,
+                _ -> isUsed() || started != null ? exchanges.links() : ExchangeLinks.NONE);
         api.serve(
                 AmqpRequests.TEMPORARY,
                 Object.class,

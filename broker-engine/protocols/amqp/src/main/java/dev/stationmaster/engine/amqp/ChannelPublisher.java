@@ -155,6 +155,9 @@ final class ChannelPublisher {
                     && (topic.isEmpty() || (content.isMandatory() && !router.mayHaveReaders(topic.get())))) {
                 onUnroutable(exchange.name(), content);
             }
+            if (topic.isEmpty() || !queues.isEmpty()) {
+                scope.client().countExchange(exchange.name());
+            }
             store(envelope, content.body(), queues, topic);
         });
     }
@@ -234,7 +237,7 @@ final class ChannelPublisher {
                     message.expect(Queue.undeclared(station, new QueueAddress(station, QueueAddress.GROUP, false))));
         }
         for (Queue queue : queues) {
-            copy.publishTo(queue, client, message.expect(queue));
+            copy.publishTo(queue, client, !envelope.exchange().isEmpty(), message.expect(queue));
         }
         message.seal();
     }

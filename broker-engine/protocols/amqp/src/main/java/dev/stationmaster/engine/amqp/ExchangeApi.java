@@ -4,6 +4,7 @@ import dev.stationmaster.engine.amqpcodec.AmqpSyntaxException;
 import dev.stationmaster.engine.amqpcodec.Envelope;
 import dev.stationmaster.engine.contract.AmqpReplay;
 import dev.stationmaster.engine.contract.ExchangeGraph;
+import dev.stationmaster.engine.contract.ExchangeLinks;
 import dev.stationmaster.engine.contract.ExchangeRequests;
 import dev.stationmaster.engine.contract.ExchangeRequests.Drop;
 import dev.stationmaster.engine.contract.ExchangeRequests.Drops;
@@ -114,6 +115,10 @@ final class ExchangeApi {
         ApiPublisher.Routed routed = publisher.routeToSend(rights, host, envelope);
         List<String> failures = publisher.store(request.user(), routed, envelope, body);
         return routed.describe(visible(services, rights, host), failures);
+    }
+
+    ExchangeLinks links() {
+        return new LinkListing(server.get().loadedServices()).list(traffic.ask(TrafficReport.Request.ALL_HOSTS));
     }
 
     private Drops drops() {

@@ -190,7 +190,8 @@ final class ExchangeCounters implements RouteListener {
 
     TrafficReport report(TrafficReport.Request request) {
         String vhost = request.vhost();
-        Predicate<String> isInHost = name -> VirtualHost.of(name).name().equals(vhost);
+        Predicate<String> isInHost = name -> request.equals(TrafficReport.Request.ALL_HOSTS)
+                || VirtualHost.of(name).name().equals(vhost);
         long nowMillis = clock.millis();
         Map<String, Counts> counts = new HashMap<>();
         exchanges.forEach((name, meter) -> {

@@ -65,6 +65,11 @@ record QueueCopy(
 
     /// Stores the message without checking a right, and reports the result on the client's executor.
     void publishTo(Queue queue, StationClient client, Consumer<PublishResult> onResult) {
+        publishTo(queue, client, true, onResult);
+    }
+
+    /// @param isRouted false if the publisher named the queue
+    void publishTo(Queue queue, StationClient client, boolean isRouted, Consumer<PublishResult> onResult) {
         boolean isRejectable =
                 queue.hasPolicy() && queue.settings().arguments().policy().rejectsPublishes();
         Publication publication = new Publication(
@@ -79,7 +84,9 @@ record QueueCopy(
                 false,
                 new QueueHeaders(priority, queue.hasPolicy() ? ttlMillis : -1, isRejectable, origin));
         client.publishCopy(
-                publication, isRejectable ? result -> checkAdmission(queue, client, result, onResult) : onResult);
+                publication,
+                isRouted,
+                isRejectable ? result -> checkAdmission(queue, client, result, onResult) : onResult);
     }
 
     private static void checkAdmission(

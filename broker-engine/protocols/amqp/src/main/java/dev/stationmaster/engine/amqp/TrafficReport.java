@@ -16,7 +16,9 @@ record TrafficReport(Map<String, Counts> exchanges, List<EdgeRate> edges, boolea
     /// Selects what a node reports.
     ///
     /// @param vhost null for only the exchanges with recent drops, of all virtual hosts and without edges
-    record Request(@Nullable String vhost) {}
+    record Request(@Nullable String vhost) {
+        static final Request ALL_HOSTS = new Request("");
+    }
 
     /// Of one exchange.
     ///

@@ -1,0 +1,24 @@
+package dev.stationmaster.gateway.map;
+
+import dev.stationmaster.engine.contract.ClientFlows.StreamCopy;
+import dev.stationmaster.engine.contract.ExchangeLinks;
+import dev.stationmaster.gateway.watch.Picture;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// What the maps of all users are built from.
+///
+/// @param hiddenGroups the broker's own, each as station and name
+/// @param deadLetters by station; empty if unknown
+/// @param gaps name nothing that a user may be forbidden to see
+record MapFacts(
+        long atMillis,
+        Picture picture,
+        List<ClientUse> uses,
+        Set<List<String>> hiddenGroups,
+        ExchangeLinks exchanges,
+        List<StreamCopy> copies,
+        Optional<Map<String, Long>> deadLetters,
+        List<String> gaps) {}
