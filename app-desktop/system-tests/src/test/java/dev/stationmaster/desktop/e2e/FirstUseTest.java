@@ -52,6 +52,12 @@ class FirstUseTest {
                 assertThat(status.json().at("/attention/items")).isEmpty();
                 assertThat(status.exit()).isZero();
             });
+
+            assertThat(cluster.run("sample", "--remove").exit()).isZero();
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(cluster.run("station", "ls").out())
+                            .contains("orders")
+                            .doesNotContain("sample-"));
         }
     }
 
@@ -62,6 +68,8 @@ class FirstUseTest {
                 .flatMap(page -> page.codeBlocks().stream())
                 .filter(block -> block.getInfo().equals("sh"))
                 .flatMap(block -> block.getLiteral().lines())
+                // The cluster is running, as after a start in the console, so the first alternative must succeed.
+                .map(line -> line.replaceFirst(" \\|\\| .*", ""))
                 .map(line -> line.matches("stationmaster consume .*--count.*") ? line + " --wait 1m" : line);
     }
 
