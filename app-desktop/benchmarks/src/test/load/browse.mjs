@@ -57,6 +57,30 @@ export async function search(cluster, { seconds = 10 }) {
   ];
 }
 
+/// A million messages in four stations. Each ID is in all of them, at the same depth.
+export async function follow(cluster) {
+  const stations = ["followed-a", "followed-b", "followed-c", "followed-d"];
+  const each = SEARCHED / stations.length;
+  for (const station of stations) await fill(cluster, station, each, order);
+  const all = async (id) => {
+    const begun = performance.now();
+    let [from, searched, found, first] = ["", 0, 0];
+    do {
+      const page = await cluster.ask("follow", { text: String(id), from });
+      from = page.next;
+      searched += page.searched;
+      found += page.hits.filter((hit) => stations.includes(hit.station)).length;
+      if (found) first ??= performance.now() - begun;
+    } while (from);
+    if (found !== stations.length) throw new Error(`${found} found among ${searched}`);
+    return [searched, first, performance.now() - begun].map(Math.round);
+  };
+  const rows = [];
+  for (const percent of [1, 50, 95]) rows.push([`${percent} % back`, ...(await all(each - (each * percent) / 100))]);
+  table([["", "searched", "first hits ms", "complete ms"], ...rows]);
+  return rows.map(([place, , first]) => [`first hits within 1 s, ${place}`, first < 1000]);
+}
+
 export async function depth(cluster) {
   await fill(cluster, "deep", DEEP, (id) => `{"id":${id},"state":"paid"}`);
   const open = async (from) => {

@@ -1,7 +1,7 @@
 // The gateway workloads, against a cluster of their own. Started by `./bench gateway`; see docs/development/benchmarks.md.
 import { parseArgs } from "node:util";
 import { begin } from "./begin.mjs";
-import { depth, search } from "./browse.mjs";
+import { depth, follow, search } from "./browse.mjs";
 import { start } from "./cluster.mjs";
 import { flood } from "./flood.mjs";
 import { lags, record } from "./groups.mjs";
@@ -12,7 +12,7 @@ import { memory } from "./memory.mjs";
 import { produce } from "./produce.mjs";
 import { tail } from "./tail.mjs";
 
-const works = { begin, memory, produce, tail, flood, guesses, letters, search, depth, record, map, lags, kills };
+const works = { begin, memory, produce, tail, flood, guesses, letters, search, follow, depth, record, map, lags, kills };
 const options = { seconds: { type: "string" }, only: { type: "string", default: "" }, data: { type: "string" } };
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const wrong = positionals.find((name) => !works[name]);

@@ -36,6 +36,10 @@ public final class MessageEndpoints {
             .or("fail")
             .means(
                     "What to do if a partition cannot be read. With `skip`, it is listed in `missing` and left out of `next`. `skip` cannot be combined with `wait`");
+    public static final Parameter.Text ACKNOWLEDGED = Parameter.oneOf("acknowledged", "omit", "include")
+            .or("omit")
+            .means(
+                    "For a station that removes acknowledged messages. With `include`, its newest messages stay readable from this request on, as long as it is repeated within 30 s");
     public static final Parameter.Text PEEK_FROM = Parameter.text("from")
             .or("oldest")
             .means(
@@ -56,7 +60,7 @@ public final class MessageEndpoints {
     public static final ApiEndpoint<Void, MessagesView> LIST = ApiEndpoint.get(
                     "/api/console/stations/{name}/messages", new Read(path("name")))
             .summary("List stored messages without consuming them")
-            .parameters(PARTITION, FROM, LIMIT, WHERE, WAIT, UNAVAILABLE)
+            .parameters(PARTITION, FROM, LIMIT, WHERE, WAIT, UNAVAILABLE, ACKNOWLEDGED)
             .returns(MessagesView.class)
             .errors(400, 404);
 
@@ -71,7 +75,7 @@ public final class MessageEndpoints {
     public static final ApiEndpoint<Void, MessagesView.Message> GET = ApiEndpoint.get(
                     "/api/console/stations/{name}/messages/{partition}/{sequence}", new Read(path("name")))
             .summary("Get a stored message with its full payload")
-            .parameters(PARTITION, SEQUENCE)
+            .parameters(PARTITION, SEQUENCE, ACKNOWLEDGED)
             .returns(MessagesView.Message.class)
             .errors(400, 404);
 
@@ -95,7 +99,8 @@ public final class MessageEndpoints {
     public static final ApiEndpoint<DeleteMessages, DeleteMessages.Done> DELETE = ApiEndpoint.post(
                     "/api/console/stations/{name}/messages/delete",
                     new Write(path("name")),
-                    AuditEvent.ofStation("message-delete", "Deleted {#messages} messages from station {name}", "name"))
+                    AuditEvent.ofStation(
+                            "message-delete", "Deleted {response.deleted:message} from station {name}", "name"))
             .summary("Delete individual messages from a station")
             .accepts(DeleteMessages.class)
             .returns(DeleteMessages.Done.class)

@@ -95,14 +95,14 @@ final class JourneySteps {
         if (last == null) {
             return "no reason recorded";
         }
-        return last == Outcome.GIVEN_UP ? "terminated without a reason" : "max deliveries reached; " + describe(last);
+        return last == Outcome.GIVEN_UP ? "rejected without a reason" : "max deliveries reached; " + describe(last);
     }
 
     private static String describe(Outcome outcome) {
         return switch (outcome) {
             case EXPIRED -> "ack wait expired";
             case REFUSED -> "negatively acknowledged";
-            case GIVEN_UP -> "terminated";
+            case GIVEN_UP -> "rejected";
         };
     }
 

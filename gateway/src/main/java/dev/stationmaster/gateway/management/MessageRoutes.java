@@ -36,22 +36,30 @@ public final class MessageRoutes {
         router.add(MessageEndpoints.DELETE, this::delete);
     }
 
+    private MessagesQuery reader(ApiRequest<Void> request) {
+        return MessageEndpoints.ACKNOWLEDGED.of(request).equals("include")
+                ? messages.includingAcknowledged()
+                : messages;
+    }
+
     private MessagesView list(ApiRequest<Void> request) throws InterruptedException {
-        return messages.page(
-                request.pathValue("name"),
-                MessageEndpoints.PARTITION.countOf(request),
-                MessageEndpoints.FROM.of(request),
-                MessageEndpoints.LIMIT.countOf(request),
-                MessageEndpoints.WHERE.of(request),
-                Duration.ofSeconds(MessageEndpoints.WAIT.of(request)),
-                MessageEndpoints.UNAVAILABLE.of(request).equals("skip"));
+        return reader(request)
+                .page(
+                        request.pathValue("name"),
+                        MessageEndpoints.PARTITION.countOf(request),
+                        MessageEndpoints.FROM.of(request),
+                        MessageEndpoints.LIMIT.countOf(request),
+                        MessageEndpoints.WHERE.of(request),
+                        Duration.ofSeconds(MessageEndpoints.WAIT.of(request)),
+                        MessageEndpoints.UNAVAILABLE.of(request).equals("skip"));
     }
 
     private Response get(ApiRequest<Void> request) throws InterruptedException {
-        MessagesView.Message message = messages.whole(
-                request.pathValue("name"),
-                MessageEndpoints.PARTITION.countOf(request),
-                MessageEndpoints.SEQUENCE.of(request));
+        MessagesView.Message message = reader(request)
+                .whole(
+                        request.pathValue("name"),
+                        MessageEndpoints.PARTITION.countOf(request),
+                        MessageEndpoints.SEQUENCE.of(request));
         // Streaming avoids two more copies of the payload.
         return Response.stream(200, Response.JSON, out -> Json.mapper().writeValue(out, message));
     }

@@ -80,11 +80,23 @@ public final class MessageBrowser {
 
     private final BrokerLink link;
     private final MessageSchemas schemas;
-    private final Semaphore room = new Semaphore(ROOM, true);
+    private final Semaphore room;
+    private final boolean includesAcknowledged;
 
     public MessageBrowser(BrokerLink link, MessageSchemas schemas) {
+        this(link, schemas, new Semaphore(ROOM, true), false);
+    }
+
+    private MessageBrowser(BrokerLink link, MessageSchemas schemas, Semaphore room, boolean includesAcknowledged) {
         this.link = link;
         this.schemas = schemas;
+        this.room = room;
+        this.includesAcknowledged = includesAcknowledged;
+    }
+
+    /// See [BrowseRequest#includesAcknowledged]. Both browsers share one memory limit.
+    MessageBrowser includingAcknowledged() {
+        return new MessageBrowser(link, schemas, room, true);
     }
 
     /// @param partition 0 for all
@@ -345,10 +357,13 @@ public final class MessageBrowser {
     }
 
     private List<PartitionReader> readers(StationsReply.Station station, int partition) {
-        return partition == 0
+        List<PartitionReader> readers = partition == 0
                 ? station.partitions().stream()
                         .map(one -> new PartitionReader(link, station, one))
                         .toList()
                 : List.of(PartitionReader.of(link, station, partition));
+        return includesAcknowledged
+                ? readers.stream().map(PartitionReader::includingAcknowledged).toList()
+                : readers;
     }
 }

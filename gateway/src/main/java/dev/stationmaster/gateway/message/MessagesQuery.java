@@ -71,6 +71,23 @@ public final class MessagesQuery {
         this.metadata = metadata;
     }
 
+    private MessagesQuery(MessagesQuery base, MessageBrowser browser) {
+        this.sender = base.sender;
+        this.passedOver = base.passedOver;
+        this.dispositions = base.dispositions;
+        this.keys = base.keys;
+        this.stations = base.stations;
+        this.browser = browser;
+        this.schemas = base.schemas;
+        this.watch = base.watch;
+        this.metadata = base.metadata;
+    }
+
+    /// The same queries, which also return the messages that pass a working queue while they are repeated.
+    public MessagesQuery includingAcknowledged() {
+        return new MessagesQuery(this, browser.includingAcknowledged());
+    }
+
     /// @param partition 0 for all
     /// @param where filter, `""` for all messages
     /// @param wait how long to wait for a message where there is none yet; the answer then always has a `next`

@@ -17,11 +17,20 @@ import java.util.function.Supplier;
 
 /// One partition of a station, read at its leader a page at a time: no cursor moves, nothing is consumed. Thread-safe.
 record PartitionReader(
-        BrokerLink link, StationsReply.Station station, StationsReply.Partition partition, Duration timeout) {
+        BrokerLink link,
+        StationsReply.Station station,
+        StationsReply.Partition partition,
+        Duration timeout,
+        boolean includesAcknowledged) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     PartitionReader(BrokerLink link, StationsReply.Station station, StationsReply.Partition partition) {
         this(link, station, partition, TIMEOUT);
+    }
+
+    PartitionReader(
+            BrokerLink link, StationsReply.Station station, StationsReply.Partition partition, Duration timeout) {
+        this(link, station, partition, timeout, false);
     }
 
     /// @throws Refusal `UNKNOWN` if the station has no such partition
@@ -37,7 +46,12 @@ record PartitionReader(
     }
 
     PartitionReader withTimeout(Duration other) {
-        return new PartitionReader(link, station, partition, other);
+        return new PartitionReader(link, station, partition, other, includesAcknowledged);
+    }
+
+    /// See [BrowseRequest#includesAcknowledged].
+    PartitionReader includingAcknowledged() {
+        return new PartitionReader(link, station, partition, timeout, true);
     }
 
     int number() {
@@ -46,14 +60,14 @@ record PartitionReader(
 
     /// @throws Refusal naming the partition when it cannot be read
     BrowsePage read(BrowseRequest request) {
-        BrowsePage page = Json.read(ask(BrowseRequest.SUBJECTS, request), BrowsePage.class);
+        BrowsePage page = browse(request);
         check(page.result(), request);
         return page;
     }
 
     /// As [#read], but empty if the leader, being of an earlier release, cannot parse the filter.
     Optional<BrowsePage> trySearch(BrowseRequest request) {
-        BrowsePage page = Json.read(ask(BrowseRequest.SUBJECTS, request), BrowsePage.class);
+        BrowsePage page = browse(request);
         if (page.result() == BrowsePage.Result.INVALID) {
             return Optional.empty();
         }
@@ -83,6 +97,13 @@ record PartitionReader(
                     : unavailable("could not be read (" + response.description() + ")");
         }
         return Optional.of(StoredMessage.of(number(), response.json().path("message")));
+    }
+
+    private BrowsePage browse(BrowseRequest request) {
+        BrowseRequest sent = includesAcknowledged
+                ? request.toBuilder().includesAcknowledged(true).build()
+                : request;
+        return Json.read(ask(BrowseRequest.SUBJECTS, sent), BrowsePage.class);
     }
 
     private void check(BrowsePage.Result result, Object request) {

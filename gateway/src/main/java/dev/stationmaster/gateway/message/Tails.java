@@ -25,7 +25,7 @@ public final class Tails {
 
     public Tails(BrokerLink internal, MessageSchemas schemas) {
         this.stations = new StationAdmin(internal);
-        this.browser = new MessageBrowser(internal, schemas);
+        this.browser = new MessageBrowser(internal, schemas).includingAcknowledged();
     }
 
     /// @param caller the user's own connection: the brokers decide by it whether he may read

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.contract.BrowsePage.Header;
 import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.StationsReply;
@@ -141,6 +142,25 @@ class MessageBrowserTest {
             next = page.next();
         }
         return found;
+    }
+
+    @Test
+    void filtersHereWhatALeaderOfAnEarlierReleaseCannotParse() throws InterruptedException {
+        StationsReply.Station station = station("upgrading", 1);
+        publish("upgrading-1", "wanted".getBytes(StandardCharsets.UTF_8), new Header("order", "4711"))
+                .join();
+        publish("upgrading-1", "14711".getBytes(StandardCharsets.UTF_8)).join();
+        BrokerLink earlier = (BrokerLink) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {BrokerLink.class},
+                (_, method, arguments) -> new String((byte[]) arguments[1], StandardCharsets.UTF_8).contains("id(")
+                        ? Json.bytes(BrowsePage.without(BrowsePage.Result.INVALID))
+                        : method.invoke(link, arguments));
+
+        MessageBrowser.Page page = new MessageBrowser(earlier, SCHEMAS)
+                .search(station, 0, BrowsePosition.parse("newest"), 10, 100, "id(4711)");
+
+        assertThat(texts(page.messages())).containsExactly("wanted");
     }
 
     /// In each direction, by stored time, whatever the partitions have; a page tells how far it got.

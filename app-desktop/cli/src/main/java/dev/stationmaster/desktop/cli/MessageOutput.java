@@ -20,6 +20,7 @@ final class MessageOutput {
     private final String where;
     private final boolean json;
     private final Output out = Output.stdout();
+    private @Nullable String acknowledged;
 
     /// @param filter as typed; null for all messages
     MessageOutput(ApiClient api, String station, @Nullable String filter, boolean json) {
@@ -27,6 +28,11 @@ final class MessageOutput {
         this.station = station;
         this.where = filter == null ? "" : canonical(filter, StationsView.isStream(station));
         this.json = json;
+    }
+
+    /// From now on, also reads the messages that a working queue removes once they are acknowledged.
+    void includeAcknowledged() {
+        acknowledged = "include";
     }
 
     /// Times are meant where they are typed.
@@ -47,6 +53,7 @@ final class MessageOutput {
                 .query(MessageEndpoints.FROM, from)
                 .query(MessageEndpoints.LIMIT, limit)
                 .query(MessageEndpoints.WHERE, where)
+                .query(MessageEndpoints.ACKNOWLEDGED, acknowledged)
                 .query(MessageEndpoints.WAIT, waitSeconds));
     }
 
@@ -54,7 +61,9 @@ final class MessageOutput {
     boolean write(List<Message> messages) {
         for (Message message : messages) {
             Message whole = message.truncated()
-                    ? api.send(MessageEndpoints.GET.call(station, message.partition(), message.sequence()))
+                    ? api.send(MessageEndpoints.GET
+                            .call(station, message.partition(), message.sequence())
+                            .query(MessageEndpoints.ACKNOWLEDGED, acknowledged))
                     : message;
             if (json) {
                 out.printJson(whole);

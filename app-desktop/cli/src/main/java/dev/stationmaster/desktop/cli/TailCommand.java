@@ -50,6 +50,7 @@ final class TailCommand implements Callable<Integer> {
         TypedValues.requireAtLeast("--count", count, 0);
         try (ApiClient api = remote.connect()) {
             MessageOutput messages = new MessageOutput(api, station, filter, remote.json());
+            messages.includeAcknowledged();
             String next = "time:"
                     + (since == null
                             ? System.currentTimeMillis()

@@ -178,12 +178,17 @@ public final class ApiClient implements AutoCloseable {
 
     /// A page of dead letters, as in [ConsoleLink]. Its causes list no ids.
     public DeadLettersView deadLetters(LetterSelection which, String after, int limit) {
-        return deadLetters(which, after, limit, 0);
+        return send(deadLetterList(which, after, limit, 0).query(DeadLetterEndpoints.TIMELINE, "true"));
     }
 
     /// @param causeIdsMax how many ids each cause lists at most
     public DeadLettersView deadLetters(LetterSelection which, String after, int limit, int causeIdsMax) {
-        return send(DeadLetterEndpoints.LIST
+        return send(deadLetterList(which, after, limit, causeIdsMax));
+    }
+
+    private static ApiCall<Void, DeadLettersView> deadLetterList(
+            LetterSelection which, String after, int limit, int causeIdsMax) {
+        return DeadLetterEndpoints.LIST
                 .call()
                 .query(DeadLetterEndpoints.LIMIT, limit)
                 .query(DeadLetterEndpoints.CAUSE_IDS, causeIdsMax)
@@ -192,7 +197,7 @@ public final class ApiClient implements AutoCloseable {
                 // The empty cause selects dead letters without a reason.
                 .query(DeadLetterEndpoints.CAUSE, which.cause())
                 .queryIfSet(DeadLetterEndpoints.TEXT, which.text())
-                .queryIfSet(DeadLetterEndpoints.AFTER, after));
+                .queryIfSet(DeadLetterEndpoints.AFTER, after);
     }
 
     /// As many calls as it takes. What one of them cannot delete keeps the others from being made.

@@ -194,6 +194,11 @@ public interface ConsoleLink {
 
     MessagesView messages(String station, MessageQuery query);
 
+    /// As [#messages], but a working queue also returns the messages that pass it while this is repeated.
+    default MessagesView watchMessages(String station, MessageQuery query) {
+        return messages(station, query);
+    }
+
     /// One message with its whole payload.
     MessagesView.Message message(String station, int partition, long sequence);
 

@@ -71,6 +71,7 @@ import dev.stationmaster.gateway.contract.UndoneView;
 import dev.stationmaster.gateway.contract.UserImpact;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
+import dev.stationmaster.gateway.endpoint.ApiCall;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -288,18 +289,29 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
 
     @Override
     public MessagesView messages(String station, MessageQuery query) {
-        return api.send(MessageEndpoints.LIST
+        return api.send(list(station, query));
+    }
+
+    @Override
+    public MessagesView watchMessages(String station, MessageQuery query) {
+        return api.send(list(station, query).query(MessageEndpoints.ACKNOWLEDGED, "include"));
+    }
+
+    private static ApiCall<Void, MessagesView> list(String station, MessageQuery query) {
+        return MessageEndpoints.LIST
                 .call(station)
                 .query(MessageEndpoints.PARTITION, query.partition())
                 .query(MessageEndpoints.FROM, query.from())
                 .query(MessageEndpoints.LIMIT, query.limit())
                 .query(MessageEndpoints.UNAVAILABLE, "skip")
-                .query(MessageEndpoints.WHERE, query.isSearch() ? query.where() : null));
+                .query(MessageEndpoints.WHERE, query.isSearch() ? query.where() : null);
     }
 
     @Override
     public MessagesView.Message message(String station, int partition, long sequence) {
-        return api.send(MessageEndpoints.GET.call(station, partition, sequence));
+        return api.send(MessageEndpoints.GET
+                .call(station, partition, sequence)
+                .query(MessageEndpoints.ACKNOWLEDGED, "include"));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.stationmaster.engine.contract;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// Asks the leader of a stream for a page of its messages; a [BrowsePage] answers. No consumer is involved, and nothing
 /// counts as delivered. Sent on [#SUBJECTS] with the stream's name behind.
@@ -11,8 +13,18 @@ import java.time.Duration;
 /// @param payloadBytesMax from 0: how many bytes of each payload are wanted
 /// @param where a [dev.stationmaster.engine.contract.filter.MessageFilter] that the messages shall match, `""` for all
 ///     of them. Such a page ends also after [#SEARCH], however little was found.
+/// @param includesAcknowledged if true, the leader of a stream that removes acknowledged messages keeps its newest ones
+///     in memory from now on, for as long as such requests continue, and the page includes them. Null means false. A
+///     node of an earlier release ignores it
 public record BrowseRequest(
-        Direction direction, Start start, long at, int messagesMax, int bytesMax, int payloadBytesMax, String where) {
+        Direction direction,
+        Start start,
+        long at,
+        int messagesMax,
+        int bytesMax,
+        int payloadBytesMax,
+        String where,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean includesAcknowledged) {
     public static final String SUBJECTS = "$SM.API.BROWSE.";
     public static final int MESSAGES_MAX = 1000;
     public static final int BYTES_MAX = 4 * 1024 * 1024;
@@ -40,6 +52,17 @@ public record BrowseRequest(
         check("payloadBytesMax", payloadBytesMax, 0, Integer.MAX_VALUE);
     }
 
+    public BrowseRequest(
+            Direction direction,
+            Start start,
+            long at,
+            int messagesMax,
+            int bytesMax,
+            int payloadBytesMax,
+            String where) {
+        this(direction, start, at, messagesMax, bytesMax, payloadBytesMax, where, null);
+    }
+
     /// All messages.
     public BrowseRequest(
             Direction direction, Start start, long at, int messagesMax, int bytesMax, int payloadBytesMax) {
@@ -48,7 +71,47 @@ public record BrowseRequest(
 
     /// The same from another place on.
     public BrowseRequest from(long sequence) {
-        return new BrowseRequest(direction, Start.SEQUENCE, sequence, messagesMax, bytesMax, payloadBytesMax, where);
+        return new BrowseRequest(
+                direction,
+                Start.SEQUENCE,
+                sequence,
+                messagesMax,
+                bytesMax,
+                payloadBytesMax,
+                where,
+                includesAcknowledged);
+    }
+
+    public Builder toBuilder() {
+        return new Builder(this);
+    }
+
+    /// Sets the optional fields of a request.
+    public static final class Builder {
+        private final BrowseRequest base;
+        private @Nullable Boolean includesAcknowledged;
+
+        private Builder(BrowseRequest base) {
+            this.base = base;
+            this.includesAcknowledged = base.includesAcknowledged;
+        }
+
+        public Builder includesAcknowledged(boolean value) {
+            includesAcknowledged = value;
+            return this;
+        }
+
+        public BrowseRequest build() {
+            return new BrowseRequest(
+                    base.direction,
+                    base.start,
+                    base.at,
+                    base.messagesMax,
+                    base.bytesMax,
+                    base.payloadBytesMax,
+                    base.where,
+                    includesAcknowledged);
+        }
     }
 
     private static void check(String name, int value, int min, int max) {

@@ -30,9 +30,10 @@ public final class BrowseCalls {
     private final Prefetcher prefetcher;
     private final Router router;
     private final DispositionLookup dispositions;
+    private final MessageTaps taps;
     private int underWay;
 
-    private record Call(Message message, PageSource source) {}
+    private record Call(Message message, BrowseRequest request, PageSource source) {}
 
     public BrowseCalls(
             GroupScope group,
@@ -45,6 +46,7 @@ public final class BrowseCalls {
         this.group = group;
         this.streams = streams;
         this.router = router;
+        this.taps = new MessageTaps(group);
     }
 
     /// @param message on [BrowseRequest#SUBJECTS] with the stream's name behind
@@ -55,7 +57,7 @@ public final class BrowseCalls {
         }
         try {
             BrowseRequest request = JSON.readValue(message.payload(), BrowseRequest.class);
-            Call call = new Call(message, new PageSource(group, prefetcher, request.direction()));
+            Call call = new Call(message, request, new PageSource(group, prefetcher, request.direction()));
             if (request.where().isEmpty()) {
                 underWay++;
                 turn(call, new PageRead(request), true);
@@ -74,7 +76,7 @@ public final class BrowseCalls {
         try {
             if (stream == null) {
                 end(call, BrowsePage.without(Result.UNKNOWN_STREAM));
-            } else if (read.turn(call.source().readerOf(stream), waits)) {
+            } else if (read.turn(call.source().readerOf(stream), taps.of(stream, call.request()), waits)) {
                 end(call, read.page());
             } else {
                 group.execute(() -> turn(call, read, waits));
@@ -98,7 +100,7 @@ public final class BrowseCalls {
             return;
         }
         try {
-            search.turn(call.source().readerOf(stream), waits);
+            search.turn(call.source().readerOf(stream), taps.of(stream, call.request()), waits);
         } catch (ReadPendingException _) {
             awaitRead(call, () -> search(call, search, waits));
             return;

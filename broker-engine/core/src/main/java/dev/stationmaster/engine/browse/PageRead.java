@@ -44,10 +44,10 @@ final class PageRead {
     ///
     /// @param waitsForRepair whether a record that awaits repair throws, so that the turn can be repeated
     /// @throws dev.stationmaster.engine.partition.ReadPendingException after which the turn can be repeated
-    boolean turn(MessageReader reader, boolean waitsForRepair) {
+    boolean turn(MessageReader reader, MessageTap tap, boolean waitsForRepair) {
         PartitionView stream = reader.stream();
         if (!begun) {
-            next = first(request, stream);
+            next = first(request, stream, tap);
             last = stream.lastSequence();
             if (request.start() == BrowseRequest.Start.SEQUENCE) {
                 removedBy = stream.removalCause(request.at())
@@ -60,7 +60,7 @@ final class PageRead {
         int loaded = 0;
         int skipped = 0;
         while (loaded < TURN_MESSAGES && skipped < ScheduleFilter.TURN_SKIPS_MAX && bytes < turnEnd) {
-            long sequence = up ? stream.nextMessage(next) : stream.previousMessage(next);
+            long sequence = tap.next(stream, next, up);
             more = sequence != 0;
             if (!more) {
                 next = up ? Math.max(next, stream.lastSequence() + 1) : 0;
@@ -73,7 +73,7 @@ final class PageRead {
             if (schedules.continuesRun(stream, sequence) || isHiddenCopy(stream, sequence)) {
                 skipped++;
                 looked++;
-            } else if (take(reader, sequence, waitsForRepair)) {
+            } else if (take(reader, tap, sequence, waitsForRepair)) {
                 loaded++;
             } else {
                 return true;
@@ -103,23 +103,23 @@ final class PageRead {
                 .toBuilder().removedBy(removedBy).build();
     }
 
-    static long first(BrowseRequest request, PartitionView stream) {
+    static long first(BrowseRequest request, PartitionView stream, MessageTap tap) {
         boolean up = request.direction() == Direction.UP;
         return switch (request.start()) {
             case END -> up ? 0 : stream.lastSequence();
             case SEQUENCE -> request.at();
             case TIME ->
                 up
-                        ? stream.sequenceAt(request.at())
-                        : stream.sequenceAt(Math.min(request.at(), Long.MAX_VALUE - 1) + 1) - 1;
+                        ? tap.sequenceAt(stream, request.at())
+                        : tap.sequenceAt(stream, Math.min(request.at(), Long.MAX_VALUE - 1) + 1) - 1;
         };
     }
 
     /// Adds the message, unless the page has no room left for it.
-    private boolean take(MessageReader reader, long sequence, boolean waitsForRepair) {
+    private boolean take(MessageReader reader, MessageTap tap, long sequence, boolean waitsForRepair) {
         MessageHead head;
         try {
-            head = reader.loadHead(sequence, request.payloadBytesMax());
+            head = tap.loadHead(reader, sequence, request.payloadBytesMax());
         } catch (DamagedRecordException damage) {
             if (waitsForRepair && damage.isAwaitingRepair()) {
                 throw damage;

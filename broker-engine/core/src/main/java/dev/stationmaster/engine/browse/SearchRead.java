@@ -109,10 +109,10 @@ final class SearchRead {
     }
 
     /// Reads on, as [PageRead#turn] does.
-    void turn(MessageReader reader, boolean waitsForRepair) {
+    void turn(MessageReader reader, MessageTap tap, boolean waitsForRepair) {
         PartitionView stream = reader.stream();
         if (!begun) {
-            next = PageRead.first(request, stream);
+            next = PageRead.first(request, stream, tap);
             last = stream.lastSequence();
             begun = true;
         }
@@ -121,7 +121,7 @@ final class SearchRead {
         long read = 0;
         int skipped = 0;
         while (piece.size() < TURN_MESSAGES && read < TURN_BYTES && skipped < ScheduleFilter.TURN_SKIPS_MAX) {
-            long sequence = up ? stream.nextMessage(next) : stream.previousMessage(next);
+            long sequence = tap.next(stream, next, up);
             more = sequence != 0;
             if (!more) {
                 next = up ? Math.max(next, stream.lastSequence() + 1) : 0;
@@ -133,7 +133,7 @@ final class SearchRead {
                 continue;
             }
             try {
-                MessageHead head = reader.loadHead(sequence, payloadBytesMax);
+                MessageHead head = tap.loadHead(reader, sequence, payloadBytesMax);
                 if (head != null) {
                     read += head.message().payload().length;
                     if (!schedules.isSchedule(stream, head)) {

@@ -72,6 +72,7 @@ public final class Partition implements PartitionView {
     private final ResendCommands resends;
     private final StreamPurges purges;
     private String halted = "";
+    private @Nullable StreamTap tap;
 
     /// A message past its last delivery for one consumer, with its own copy.
     ///
@@ -512,6 +513,17 @@ public final class Partition implements PartitionView {
     @Override
     public Optional<RemovalCause> removalCause(long sequence) {
         return stream.removalCause(sequence);
+    }
+
+    @Override
+    public void setTap(@Nullable StreamTap next) {
+        tap = next;
+        stream.observeRemovals(next == null ? ledgers : new TappedRemovals(stream, ledgers, next));
+    }
+
+    @Nullable
+    StreamTap tap() {
+        return tap;
     }
 
     StreamFiles files() {

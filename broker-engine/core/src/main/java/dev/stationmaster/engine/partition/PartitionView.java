@@ -85,6 +85,9 @@ public interface PartitionView {
         return storedNanos;
     }
 
+    /// Sets the tap of this replica, or null for none. It is not replicated state.
+    default void setTap(@Nullable StreamTap tap) {}
+
     /// Whether it has [dev.stationmaster.engine.message.ResentCopies].
     default boolean hasCopies() {
         return false;

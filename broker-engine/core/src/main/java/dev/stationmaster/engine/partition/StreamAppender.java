@@ -245,6 +245,10 @@ final class StreamAppender {
     private void onStored(
             long sequence, long lastOfSubject, String subject, byte[] headers, byte[] payload, long timeNanos) {
         listener.onStored(sequence);
+        StreamTap tap = partition.tap();
+        if (tap != null && !ResentCopies.isCopy(subject)) {
+            tap.onStored(new StoredMessage(sequence, timeNanos, subject, headers, payload));
+        }
         String destination = republishes() && !ResentCopies.isCopy(subject) ? maps.republished(subject) : null;
         if (destination != null && partition.has(sequence)) {
             StoredMessage message = new StoredMessage(sequence, timeNanos, subject, headers, payload);

@@ -60,7 +60,7 @@ class PageReadTest {
     private BrowsePage read(BrowseRequest request) {
         PageRead read = new PageRead(request);
         turns = 1;
-        while (!read.turn(FakeGroup.readerOf(stream), true)) {
+        while (!read.turn(FakeGroup.readerOf(stream), MessageTap.NONE, true)) {
             turns++;
         }
         return read.page();

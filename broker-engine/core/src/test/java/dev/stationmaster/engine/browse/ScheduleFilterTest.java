@@ -49,7 +49,7 @@ class ScheduleFilterTest {
                 new BrowseRequest(direction, Start.END, 0, 10, 1000, 0, "sequence > 0"),
                 (_, _, _, _) -> Optional.empty());
         do {
-            search.turn(FakeGroup.readerOf(stream), true);
+            search.turn(FakeGroup.readerOf(stream), MessageTap.NONE, true);
             search.sift();
         } while (search.page().more());
         assertThat(search.page().messages())
@@ -76,7 +76,7 @@ class ScheduleFilterTest {
         PageRead read = new PageRead(new BrowseRequest(direction, Start.END, 0, 10, 1000, 0));
         boolean isComplete = false;
         while (!isComplete) {
-            isComplete = read.turn(FakeGroup.readerOf(stream), true);
+            isComplete = read.turn(FakeGroup.readerOf(stream), MessageTap.NONE, true);
         }
         return read.page();
     }

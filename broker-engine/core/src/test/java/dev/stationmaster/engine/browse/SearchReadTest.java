@@ -56,7 +56,7 @@ class SearchReadTest {
     private BrowsePage search(BrowseRequest request) {
         SearchRead search = new SearchRead(request, (_, _, _, _) -> Optional.empty());
         do {
-            search.turn(FakeGroup.readerOf(stream), true);
+            search.turn(FakeGroup.readerOf(stream), MessageTap.NONE, true);
         } while (!search.sift());
         return search.page();
     }

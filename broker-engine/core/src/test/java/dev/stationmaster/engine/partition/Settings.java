@@ -33,6 +33,13 @@ public final class Settings {
     long hold;
     boolean exhaustedCountsAsAcked;
 
+    public static StreamConfig queue(String name) {
+        Settings settings = new Settings();
+        settings.name = name;
+        settings.retention = Retention.INTEREST;
+        return settings.stream();
+    }
+
     public StreamConfig stream() {
         return new StreamConfig(
                 name,

@@ -85,21 +85,21 @@ final class Following {
             return progress -> later(cluster, station, from);
         }
         return progress -> {
-            MessagesView page = cluster.messages(station, first);
+            MessagesView page = cluster.watchMessages(station, first);
             while (page.messages().isEmpty() && page.next() != null) {
                 // Nothing in this stretch does not mean that there is nothing.
-                page = cluster.messages(station, first.after(page.next())).alsoMissing(page.missing());
+                page = cluster.watchMessages(station, first.after(page.next())).alsoMissing(page.missing());
             }
             return page;
         };
     }
 
     private static MessagesView later(ConsoleLink cluster, String station, MessageQuery query) {
-        MessagesView page = cluster.messages(station, query);
+        MessagesView page = cluster.watchMessages(station, query);
         List<Message> found = new ArrayList<>(page.messages());
         long looked = looked(page);
         for (int pages = 1; pages < PAGES_MAX && page.next() != null && found.size() < query.limit(); pages++) {
-            page = cluster.messages(station, query.after(page.next()).atMost(query.limit() - found.size()))
+            page = cluster.watchMessages(station, query.after(page.next()).atMost(query.limit() - found.size()))
                     .alsoMissing(page.missing());
             found.addAll(page.messages());
             looked += looked(page);

@@ -58,6 +58,7 @@ public final class MessagesModel extends LiveModel<MessagesView> {
     private @Nullable MessagesView grown;
     private boolean isPaused;
     private boolean loadingMore;
+    private boolean isWorkingQueue;
 
     public MessagesModel(String station, Supplier<ConsoleLink> link, TaskRunner runner, Clock clock) {
         super(runner, clock);
@@ -82,6 +83,18 @@ public final class MessagesModel extends LiveModel<MessagesView> {
     /// The message that the inspector shows.
     public ObjectProperty<@Nullable Key> chosenProperty() {
         return chosen;
+    }
+
+    /// Whether the station removes its messages once they are acknowledged.
+    boolean isWorkingQueue() {
+        return isWorkingQueue;
+    }
+
+    void setWorkingQueue(boolean value) {
+        if (value != isWorkingQueue) {
+            isWorkingQueue = value;
+            republish();
+        }
     }
 
     Marks marks() {
@@ -166,7 +179,11 @@ public final class MessagesModel extends LiveModel<MessagesView> {
             grown = NOTHING;
             ConsoleLink cluster = link.get();
             MessageSearch begun = new MessageSearch(
-                    runner(), clock(), next.from(), from -> cluster.messages(station, next.after(from)), this::add);
+                    runner(),
+                    clock(),
+                    next.from(),
+                    from -> cluster.watchMessages(station, next.after(from)),
+                    this::add);
             search.set(begun);
             restart();
             begun.goOn();
@@ -215,7 +232,7 @@ public final class MessagesModel extends LiveModel<MessagesView> {
         MessageQuery asked = query.get();
         ConsoleLink cluster = link.get();
         MessageQuery next = asked.after(now.next());
-        runner().run(BackgroundTask.quiet("more messages", progress -> cluster.messages(station, next))
+        runner().run(BackgroundTask.quiet("more messages", progress -> cluster.watchMessages(station, next))
                 .onSuccess(page -> {
                     if (asked.equals(query.get())) {
                         add(page);
@@ -330,6 +347,10 @@ public final class MessagesModel extends LiveModel<MessagesView> {
 
     @Override
     protected ViewState.@Nullable Reason emptiness(MessagesView view) {
+        if (isWorkingQueue) {
+            // An empty queue is the normal case, and its list waits for the next message.
+            return null;
+        }
         if (!view.missing().isEmpty()) {
             // Whether the skipped partitions have messages is unknown.
             return null;

@@ -75,6 +75,7 @@ final class MessagesPane {
     private final ComboBox<Integer> partition = new ComboBox<>();
     private final ComboBox<From> from = new ComboBox<>();
     private final TextField value = new TextField();
+    private final Label queueNote = Labels.paragraph(t("messages.queue"), "key-value");
     private final FollowLine follow;
     private final Button more;
     private final MessageInspector inspector;
@@ -139,7 +140,10 @@ final class MessagesPane {
         Inspected split = new Inspected(rows, inspector.node(), 0.63);
         VBox.setVgrow(split, Priority.ALWAYS);
         missing = new MissingPartitionsBanner(model::reload);
-        root = new VBox(12, missing.node(), new VBox(6, tools(), search.below()), search.strip(), split);
+        queueNote.setId("messages-queue");
+        queueNote.setVisible(false);
+        queueNote.managedProperty().bind(queueNote.visibleProperty());
+        root = new VBox(12, missing.node(), new VBox(6, tools(), search.below(), queueNote), search.strip(), split);
         root.addEventFilter(KeyEvent.KEY_PRESSED, this::key);
         table.addEventFilter(ScrollEvent.SCROLL, event -> {
             // Who goes down wants to read what is there.
@@ -169,6 +173,8 @@ final class MessagesPane {
                 state -> state.best().ifPresent(view -> {
                     partitions = view.partitions();
                     partitions(view.settings().partitions());
+                    model.setWorkingQueue(view.settings().retentionType().equals("ack_based"));
+                    queueNote.setVisible(model.isWorkingQueue());
                 }));
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
     }
@@ -244,8 +250,9 @@ final class MessagesPane {
             columns();
         }
         MessageSearch searching = model.searchProperty().get();
+        String idle = model.isWorkingQueue() ? t(model.isLive() ? "messages.queue.idle" : "messages.none") : "";
         table.setPlaceholder(Labels.text(
-                searching == null ? "" : t(searching.isRunning() ? "search.running" : "search.nothing"), "faint"));
+                searching == null ? idle : t(searching.isRunning() ? "search.running" : "search.nothing"), "faint"));
         Tables.update(table, view.messages(), MessagesModel.Key::of);
         model.chosen(view).ifPresent(message -> {
             Tables.select(table, MessagesModel.Key.of(message), MessagesModel.Key::of);

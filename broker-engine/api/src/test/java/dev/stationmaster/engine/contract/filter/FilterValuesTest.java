@@ -117,8 +117,8 @@ class FilterValuesTest {
     void limitsLengthAndDepth() {
         assertThatThrownBy(() -> parse("x".repeat(4_001)))
                 .hasMessage("filter of 4,001 characters exceeds the limit of 4,000");
-        assertThatThrownBy(() -> parse("x or ".repeat(299) + "x"))
-                .hasMessage("filter of 6,296 characters in normalized form exceeds the limit of 4,000");
+        assertThatThrownBy(() -> parse("x or ".repeat(699) + "x"))
+                .hasMessage("filter of 4,896 characters in normalized form exceeds the limit of 4,000");
         assertThatThrownBy(() -> parse("not ".repeat(51) + "x"))
                 .hasMessage("nesting depth of 51 exceeds the limit of 50");
         MessageFilter deepest = parse("a = 1 or b = 1 and (".repeat(50) + "c = 1 or d = 1" + ")".repeat(50));

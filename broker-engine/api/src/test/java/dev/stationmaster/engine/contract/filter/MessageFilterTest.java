@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.contract.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.stationmaster.engine.message.Disposition;
@@ -13,6 +14,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +61,15 @@ class MessageFilterTest {
         }
 
         @Override
+        public void forEachHeader(BiConsumer<String, String> action) {
+            action.accept("correlation-id", "req-0815");
+            action.accept(PRODUCER, "Checkout");
+            // MQTT correlation data `mq-77`, and then a value that is cut off.
+            action.accept("sm-mqtt", "AQEJAAVtcS03Nw==");
+            action.accept("sm-mqtt", "AQEJAAU=");
+        }
+
+        @Override
         public byte[] payload() {
             return text.getBytes(StandardCharsets.UTF_8);
         }
@@ -66,6 +77,32 @@ class MessageFilterTest {
 
     private static boolean matches(String filter, String payload) {
         return MessageFilter.parse(filter, ZONE).matches(new Order(payload));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            req-08                 | {}                | true
+            text contains req-08   | {}                | false
+            checkout               | {}                | false
+            correlation            | {}                | false
+            [0]                    | a[0]              | true
+            id(REQ-0815)           | {}                | true
+            id(mq-77)              | {}                | true
+            id(4711)               | 14711 a4711 47110 | false
+            id(4711)               | 14711 order_4711  | true
+            id(4711)               | ["a\\n4711"]      | true
+            id( "a b" ) and id = 1 | {"id":1,"a b":2}  | true
+            """)
+    void textAndIdsAreFoundInHeaderValuesToo(String filter, String payload, boolean expected) {
+        assertThat(matches(filter, payload)).isEqualTo(expected);
+        assertThat(matches(MessageFilter.parse(filter, ZONE).toString(), payload))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id(", "id()", "id(\"\")", "id(a b)"})
+    void idNeedsOneValue(String filter) {
+        assertThatThrownBy(() -> MessageFilter.parse(filter, ZONE)).isInstanceOf(FilterSyntaxException.class);
     }
 
     @ParameterizedTest

@@ -1,0 +1,266 @@
+package dev.stationmaster.desktop.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import dev.stationmaster.desktop.i18n.FollowText;
+import dev.stationmaster.desktop.link.Credentials;
+import dev.stationmaster.desktop.link.HttpConsoleLink;
+import dev.stationmaster.desktop.link.MessageQuery;
+import dev.stationmaster.gateway.contract.FollowView;
+import dev.stationmaster.gateway.contract.MessagePlace;
+import dev.stationmaster.gateway.contract.MessagesView;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/// Following an ID through the stations of a real cluster, and watching a working queue.
+@NeedsPosix
+@UsesSharedClusters
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class FollowTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final String PASSWORD = "correct horse";
+    private static final List<String> CHAIN = List.of("trail.orders", "trail.payments", "trail.shipments");
+
+    private final List<String> queues = new ArrayList<>();
+    private RunningCluster cluster;
+    private HttpConsoleLink root;
+    /// Reads only this test's stations, because the cluster is shared.
+    private HttpConsoleLink reader;
+    private Connection connection;
+    private Channel channel;
+
+    @BeforeAll
+    void passAnOrderThroughThreeStations() throws Exception {
+        cluster = SharedClusters.singleNode();
+        root = link("root", "memphis");
+        reader = user("trail-reader", "trail.*");
+        ConnectionFactory factory = new ConnectionFactory();
+        factory.setUri("amqp://root:memphis@127.0.0.1:" + cluster.protocolPort(1, "amqp"));
+        connection = factory.newConnection();
+        channel = connection.createChannel();
+        channel.confirmSelect();
+        CHAIN.forEach(station -> cli("station", "create", station));
+        cli("produce", "trail.orders", "{\"orderId\":4711}");
+        cli("consume", "trail.orders", "--group=payment", "--count=1");
+        cli("produce", "trail.payments", "{\"card\":\"secret\"}", "--header", "correlation-id=order-4711");
+        cli("consume", "trail.payments", "--group=shipping", "--count=1");
+        cli("produce", "trail.shipments", "{\"order\":\"4711\"}");
+        cli("consume", "trail.shipments", "--group=warehouse", "--count=1");
+        cli("produce", "trail.orders", "{\"orderId\":14711}");
+    }
+
+    @AfterEach
+    void deleteQueues() throws Exception {
+        for (String queue : queues) {
+            channel.queueDelete(queue);
+        }
+        queues.clear();
+    }
+
+    @AfterAll
+    void close() throws Exception {
+        connection.close();
+        reader.close();
+        root.close();
+        cli("user", "rm", "trail-reader", "--yes");
+        CHAIN.forEach(station -> cli("station", "rm", station, "--yes"));
+    }
+
+    @Test
+    void anOrderIsFollowedToWhereItStopped() {
+        eventually(() -> {
+            FollowView result = follow(reader, "4711");
+            assertThat(result.hits().reversed())
+                    .extracting(FollowView.Hit::station)
+                    .isEqualTo(CHAIN);
+            assertThat(FollowText.conclusion(result))
+                    .startsWith("Last seen in trail.shipments: warehouse acknowledged it at ")
+                    .endsWith("; no later message in the stations that you may read has this ID.");
+        });
+        assertThat(cli("follow", "4711", "--limit=0").out())
+                .containsSubsequence(
+                        "trail.orders  1:1",
+                        "payment: acknowledged",
+                        "trail.payments",
+                        "trail.shipments",
+                        "Last seen in");
+        assertThat(cli("search", "trail.payments", "order-4711").out()).contains("secret");
+    }
+
+    @Test
+    void aRestrictedUserLearnsNothingOfOtherStations() {
+        try (HttpConsoleLink clerk = user("trail-clerk", "trail.orders")) {
+            FollowView first = clerk.follow(new FollowView.Query("4711", null));
+            FollowView result = follow(clerk, "4711");
+            assertThat(result.hits()).extracting(FollowView.Hit::station).containsExactly("trail.orders");
+            assertThat(result.searched()).isEqualTo(2);
+            assertThat(result.scope().stations()).isEqualTo(1);
+            assertThat(result + decode(first.next())).doesNotContain("payments", "shipments", "warehouse");
+
+            String foreign =
+                    Base64.getUrlEncoder().encodeToString(bytes("1\nm trail.payments  9\nd TRAIL.payments  9"));
+            assertThat(clerk.follow(new FollowView.Query("4711", foreign)))
+                    .isEqualTo(new FollowView(List.of(), null, 0, null, List.of()));
+        } finally {
+            cli("user", "rm", "trail-clerk", "--yes");
+        }
+    }
+
+    @Test
+    void invalidInputIsRefused() {
+        assertThatThrownBy(() -> follow(root, " ")).hasMessageContaining("0 characters (expected: 1 to 256)");
+        assertThatThrownBy(() -> follow(root, "x".repeat(257))).hasMessageContaining("257 characters");
+        assertThatThrownBy(() -> root.follow(new FollowView.Query("x", "oldest")))
+                .hasMessageContaining("'from' is not a cursor");
+    }
+
+    @Test
+    void aDeadLetterIsFoundByItsHeaderAndTheEmptiedQueueIsReported() throws Exception {
+        String queue = declare("trail.invoices");
+        channel.basicPublish(
+                "",
+                queue,
+                new AMQP.BasicProperties.Builder()
+                        .headers(Map.of("invoice", 90210))
+                        .build(),
+                bytes("bad"));
+        publish(queue, "later");
+        channel.basicReject(take(queue), false);
+        channel.basicAck(take(queue), false);
+
+        eventually(() -> {
+            FollowView result = follow(reader, "90210");
+            assertThat(result.hits())
+                    .singleElement()
+                    .extracting(FollowView.Hit::stored)
+                    .isEqualTo(false);
+            assertThat(FollowText.conclusion(result))
+                    .contains("it became a dead letter of amqp at", "some could not be searched");
+            assertThat(FollowText.gaps(result, 3)).singleElement().asString().contains("acknowledged messages", queue);
+        });
+    }
+
+    @Test
+    void aWorkingQueueShowsWhatPassedWhileItWasWatched() throws Exception {
+        String queue = declare("trail.jobs");
+        publish(queue, "unwatched");
+        channel.basicAck(take(queue), false);
+        eventually(
+                () -> assertThat(root.watchMessages(queue, MessageQuery.NEWEST).messages())
+                        .isEmpty());
+        String[] jobs = IntStream.range(0, 80).mapToObj(i -> "job " + i).toArray(String[]::new);
+        publish(queue, jobs);
+        List<Long> tags = new ArrayList<>();
+        while (tags.size() < jobs.length) {
+            tags.add(take(queue));
+        }
+        for (long tag : tags.reversed()) {
+            channel.basicAck(tag, false);
+        }
+        eventually(() ->
+                assertThat(root.messages(queue, MessageQuery.NEWEST).messages()).isEmpty());
+        assertThat(follow(reader, "job").hits()).isEmpty();
+        publish(queue, "deleted", "purged");
+        root.deleteMessages(queue, List.of(new MessagePlace(1, 82)));
+        cli("station", "purge", queue, "--yes");
+
+        List<MessagesView.Message> shown =
+                root.watchMessages(queue, MessageQuery.NEWEST).messages();
+        assertThat(shown.reversed())
+                .extracting(message -> new String(message.readable(), StandardCharsets.UTF_8))
+                .containsExactly(jobs);
+        assertThat(shown.getFirst().delivery())
+                .extracting(MessagesView.Delivery::disposition)
+                .containsExactly("acknowledged");
+        assertThat(cli("tail", queue, "id(7)", "--since=1h", "--count=1").out()).isEqualToIgnoringNewLines("job 7");
+    }
+
+    @Test
+    void manyHitsComeInPagesAndEachOnce() throws Exception {
+        String queue = declare("trail.batch");
+        publish(queue, Collections.nCopies(120, "batch-9").toArray(String[]::new));
+        for (int i = 0; i < 60; i++) {
+            channel.basicReject(take(queue), false);
+        }
+
+        eventually(() -> {
+            FollowView result = follow(reader, "batch-9");
+            assertThat(result.hits()).hasSize(120);
+            assertThat(result.hits()).filteredOn(FollowView.Hit::stored).hasSize(60);
+        });
+    }
+
+    private static FollowView follow(HttpConsoleLink link, String text) {
+        FollowView result = FollowView.START;
+        while (result.next() != null) {
+            result = result.plus(link.follow(new FollowView.Query(text, result.next())));
+        }
+        return result;
+    }
+
+    private String declare(String queue) throws Exception {
+        channel.queueDeclare(queue, true, false, false, Map.of());
+        queues.add(queue);
+        return queue;
+    }
+
+    private void publish(String queue, String... payloads) throws Exception {
+        for (String payload : payloads) {
+            channel.basicPublish("", queue, null, bytes(payload));
+        }
+        channel.waitForConfirmsOrDie(TIMEOUT.toMillis());
+    }
+
+    private long take(String queue) throws Exception {
+        return channel.basicGet(queue, false).getEnvelope().getDeliveryTag();
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String decode(String cursor) {
+        return new String(Base64.getUrlDecoder().decode(cursor), StandardCharsets.UTF_8);
+    }
+
+    private HttpConsoleLink user(String name, String readable) {
+        cli("user", "add", name, "--kind=management", "--read=" + readable, "--new-password=" + PASSWORD);
+        return link(name, PASSWORD);
+    }
+
+    private HttpConsoleLink link(String user, String password) {
+        return new HttpConsoleLink(
+                new Credentials(URI.create(cluster.ready().path("api").asString()), user, password));
+    }
+
+    private Product.Result cli(String... arguments) {
+        Product.Result result = Cli.run(Stream.concat(Stream.of(arguments), Stream.of("--data=" + cluster.data()))
+                .toArray(String[]::new));
+        assertThat(result.exit()).as(result.err()).isZero();
+        return result;
+    }
+
+    private static void eventually(ThrowingRunnable assertion) {
+        await().atMost(TIMEOUT).untilAsserted(assertion);
+    }
+}
