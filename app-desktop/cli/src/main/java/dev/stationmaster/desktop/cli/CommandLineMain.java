@@ -42,6 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
             RecoverCommand.class,
             DatabaseCommand.class,
             StatusCommand.class,
+            MapCommand.class,
             DismissCommand.class,
             LogsCommand.class,
             DoctorCommand.class,

@@ -385,15 +385,30 @@ final class ConsoleScreens {
         if (!desk.session().connected()) {
             return;
         }
-        String station = SampleTraffic.STATION;
-        Runnable remove = () -> stations.remove(
-                station, () -> desk.notices().done(t("stations.removed", station)), desk.notices()::failed);
-        Deed removal = Deed.of(Action.STATION_REMOVE, List.of(station), remove).saying(t("sample.remove"));
-        desk.notices()
-                .offering(
-                        t("sample.stopped", station),
-                        Action.STATION_REMOVE.text(".button"),
-                        () -> desk.actions().run(removal));
+        Action removal = Action.STATIONS_REMOVE;
+        int count = SampleTraffic.STATIONS.size();
+        Runnable confirm = () -> desk.dialogs()
+                .confirm(
+                        removal.text(".ask", count),
+                        t("sample.remove"),
+                        removal.text(".verb", count),
+                        this::removeSample);
+        desk.notices().offering(t("sample.stopped"), removal.text(".button"), confirm);
+    }
+
+    private void removeSample() {
+        if (!desk.session().connected()) {
+            return;
+        }
+        SampleTraffic sample = new SampleTraffic(desk.session().link());
+        stations.once(
+                "remove the sample",
+                _ -> {
+                    sample.remove();
+                    return SampleTraffic.STATIONS.size();
+                },
+                count -> desk.notices().done(Action.STATIONS_REMOVE.text(".done", count)),
+                desk.notices()::failed);
     }
 
     private void newStation() {

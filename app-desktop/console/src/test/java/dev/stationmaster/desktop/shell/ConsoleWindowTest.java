@@ -530,11 +530,11 @@ class ConsoleWindowTest extends WindowTest {
             Group root = new Group();
             rooms.shell().getScene().setRoot(root);
             rooms.shell().setManaged(false);
-            rooms.shell().resize(960, 320);
+            rooms.shell().resize(960, 280);
             root.getChildren().add(rooms.shell());
         });
         for (String id : List.of("#nav-settings", "#users-station")) {
-            assertThat(place(robot, id).getMaxY()).isGreaterThan(320);
+            assertThat(place(robot, id).getMaxY()).isGreaterThan(280);
             robot.interact(() -> robot.lookup(id).query().requestFocus());
             awaitInWindow(robot, id);
         }

@@ -281,7 +281,7 @@ class EveryScreenTest extends WindowTest {
                 .contains("act-connect")
                 .allMatch(
                         id -> id.matches(
-                                "banner-partitions|topic-(copy|messages)|(exchange|queue)-.*|logs-.*|doctor-.*|state-.*|setting-.*|word-.*|copy-command|(messages|stations)-columns|stations-star|schema-load|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
+                                "(system|follow)-.*|attention-all|banner-partitions|topic-(copy|messages)|(exchange|queue)-.*|logs-.*|doctor-.*|state-.*|setting-.*|word-.*|copy-command|(messages|stations)-columns|stations-star|schema-load|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
                                         + "|next-page|session-(connection|group-.*)|more-letters|journey|letter-journey|compare|load-whole|messages-export|user-password)"));
     }
 

@@ -33,6 +33,7 @@ class LogsWindowTest {
         try (OffscreenConsole opened = new OffscreenConsole(link, folder)) {
             console = opened;
             keyboard = new Keyboard(console);
+            keyboard.activate("nav-cluster");
             console.act(console.shell()::tick);
             press("logs-of-event", KeyCode.SPACE);
             assertThat(((Place.Logs) console.desk().navigator().place()).atMillis())

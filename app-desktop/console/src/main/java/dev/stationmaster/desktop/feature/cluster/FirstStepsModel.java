@@ -94,7 +94,7 @@ public final class FirstStepsModel extends LiveModel<Set<FirstStepsModel.Step>> 
         ConsoleLink cluster = session.link();
         return progress -> {
             List<StationsView.Row> own = cluster.stations().stations().stream()
-                    .filter(row -> !row.name().equals(SampleTraffic.STATION))
+                    .filter(row -> !SampleTraffic.STATIONS.contains(row.name()))
                     .toList();
             Set<Step> seen = EnumSet.noneOf(Step.class);
             if (own.stream().anyMatch(row -> isPositive(row.messages()))) {

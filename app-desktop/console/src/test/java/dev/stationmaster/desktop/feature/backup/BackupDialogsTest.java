@@ -106,6 +106,7 @@ class BackupDialogsTest {
     }
 
     private void open(String command, Path file) throws Exception {
+        keyboard.press(KeyCode.ESCAPE);
         keyboard.runCommand(command);
         assertThat(keyboard.focusedId()).isEqualTo("backup-path");
         keyboard.type(file.toString());
