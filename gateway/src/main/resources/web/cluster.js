@@ -2,7 +2,7 @@
 import { html, nothing } from './lit-html.js';
 import { get, manages, post } from './api.js';
 import { bytes, count, day, rate, time } from './figures.js';
-import { attempt, head, mark, shownName, tell } from './parts.js';
+import { attempt, head, mark, shownName, tell, withLabels } from './parts.js';
 import { t, trouble } from './texts.js';
 
 export const cluster = { read: () => get('cluster'), title: () => t.places.cluster, view };
@@ -88,5 +88,5 @@ function view(figures) {
         <td>${stateOf(service)}</td>${ports(service.ports)}<td class="wide"></td><td></td><td class="wide" colspan="4"></td></tr>`)}</tbody></table></div>
     <section class="card"><h2>${t.cluster.events}</h2>${events.length === 0 ? html`<p class="pad muted">${t.cluster.noEvents}</p>`
       : html`<ul class="events">${events.slice(0, EVENTS).map(event => html`<li><time class="mono muted" datetime=${new Date(event.atMillis).toISOString()}
-        title=${day(event.atMillis)}>${time(event.atMillis)}</time><span>${t.event?.(event, figures.partitions) ?? event.text}</span></li>`)}</ul>`}</section>`;
+        title=${day(event.atMillis)}>${time(event.atMillis)}</time><span>${withLabels(t.event?.(event, figures.partitions) ?? event.text)}</span></li>`)}</ul>`}</section>`;
 }

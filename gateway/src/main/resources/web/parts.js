@@ -1,6 +1,7 @@
 // Small parts that several pages are made of.
 import { html, nothing, render, svg } from './lit-html.js';
 import { queueLabel } from './amqp.js';
+import { groupLabel } from './mqtt.js';
 import { Refused } from './api.js';
 import { t } from './texts.js';
 
@@ -111,6 +112,9 @@ export const attempt = todo => async event => {
 
 /** What people call a station: a NATS stream without its prefix, and an AMQP queue by its own name. */
 export const shownName = station => (station.startsWith('stream:') ? station.slice('stream:'.length) : queueLabel(station));
+
+/** A text of the gateway, with the hashed names of AMQP queues and MQTT sessions replaced by their labels. */
+export const withLabels = text => text.replace(/[\w.-]+[.-][0-9a-f]{16,32}(?![\w-])/g, name => groupLabel(queueLabel(name)));
 
 /** A long name without its middle, for places that have an end. */
 export function cut(name, max) {

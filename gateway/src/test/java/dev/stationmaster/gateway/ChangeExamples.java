@@ -108,8 +108,8 @@ final class ChangeExamples implements AutoCloseable {
         example(
                 "POST /api/console/stations/{name}/messages/delete",
                 "/api/console/stations/told/messages/delete",
-                "{\"messages\":[{\"partition\":1,\"sequence\":1},{\"partition\":1,\"sequence\":2}]}",
-                "Deleted 2 messages from station told");
+                "{\"messages\":[{\"partition\":1,\"sequence\":9001},{\"partition\":1,\"sequence\":9002}]}",
+                "Deleted 0 messages from station told");
         example(
                 ScheduleEndpoints.CANCEL.toString(),
                 "/api/console/stations/told/schedules/1/{schedule}",
@@ -323,7 +323,7 @@ final class ChangeExamples implements AutoCloseable {
                 "Produced messages to station told");
         example(
                 CompatStationEndpoints.DELETE_MESSAGES,
-                "{\"station_name\":\"told\",\"messages\":[{\"message_seq\":1}]}",
+                "{\"station_name\":\"told\",\"messages\":[{\"message_seq\":9001}]}",
                 "Deleted 0 messages from station told");
         example(CompatUserEndpoints.SET_AVATAR, "{\"avatar_id\":3}", "Selected avatar 3");
         example(CompatUserEndpoints.SKIP_GET_STARTED, "", "Skipped the introduction");

@@ -179,6 +179,7 @@ class StationScreensTest extends WindowTest {
 
     @Test
     void aWrongNameIsToldInRedAtOnceAndNoMoreCopiesThanNodesAreOffered(FxRobot robot) {
+        go(robot, new Place.Cluster());
         seen(robot, "#node-3");
         go(robot, new Place.Stations());
         fire(robot, "#act-station-create");
