@@ -8,15 +8,25 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
+import dev.stationmaster.desktop.boot.ConsoleRooms;
 import dev.stationmaster.desktop.i18n.FollowText;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.link.MessageQuery;
+import dev.stationmaster.desktop.link.SupervisedCluster;
+import dev.stationmaster.desktop.preferences.Preferences;
+import dev.stationmaster.desktop.shell.Session;
+import dev.stationmaster.desktop.shots.Camera;
+import dev.stationmaster.desktop.task.FxTaskRunner;
+import dev.stationmaster.desktop.theme.Theme;
+import dev.stationmaster.desktop.theme.Tone;
 import dev.stationmaster.gateway.contract.FollowView;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -25,12 +35,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.api.FxToolkit;
 
 /// Following an ID through the stations of a real cluster, and watching a working queue.
 @NeedsPosix
@@ -108,6 +125,56 @@ class FollowTest {
     }
 
     @Test
+    void theConsoleNeedsOneSearchAndOneClick(@TempDir Path folder) throws Exception {
+        FxToolkit.registerPrimaryStage();
+        FxRobot robot = new FxRobot();
+        try (FxTaskRunner runner = new FxTaskRunner()) {
+            Camera window = Camera.onFx(() -> openConsole(runner, folder));
+            try {
+                robot.targetWindow(window.scene())
+                        .push(KeyCode.SHORTCUT, KeyCode.K)
+                        .write("4711")
+                        .type(KeyCode.ENTER);
+                eventually(() -> assertThat(
+                                Camera.onFx(() -> window.scene().lookup("#follow-conclusion") instanceof Label label
+                                        ? label.getText()
+                                        : ""))
+                        .contains("trail.shipments", "no later message"));
+                window.settle(1);
+
+                robot.clickOn(Camera.<Node>onFx(() -> robot.lookup("#follow-timeline")
+                        .lookup("trail.payments")
+                        .query()));
+
+                eventually(() -> assertThat(
+                                Camera.onFx(() -> window.scene().lookup("#follow-correlation") instanceof Button button
+                                        && button.isVisible()))
+                        .isTrue());
+            } finally {
+                window.close();
+            }
+        }
+    }
+
+    private Camera openConsole(FxTaskRunner runner, Path folder) {
+        Session session = new Session();
+        session.connect(reader);
+        Theme theme = new Theme(Tone.LIGHT);
+        ConsoleRooms console = new ConsoleRooms(
+                new SupervisedCluster(folder.resolve("data")),
+                session,
+                theme,
+                runner,
+                Preferences.read(folder.resolve("preferences")),
+                Clock.systemUTC());
+        runner.every(Duration.ofSeconds(1), console.shell()::tick);
+        Camera window = new Camera(console.shell(), theme, 1280, 720);
+        window.scene().getWindow().setX(0);
+        window.scene().getWindow().setY(0);
+        return window;
+    }
+
+    @Test
     void aRestrictedUserLearnsNothingOfOtherStations() {
         try (HttpConsoleLink clerk = user("trail-clerk", "trail.orders")) {
             FollowView first = clerk.follow(new FollowView.Query("4711", null));
@@ -119,8 +186,8 @@ class FollowTest {
 
             String foreign =
                     Base64.getUrlEncoder().encodeToString(bytes("1\nm trail.payments  9\nd TRAIL.payments  9"));
-            assertThat(clerk.follow(new FollowView.Query("4711", foreign)))
-                    .isEqualTo(new FollowView(List.of(), null, 0, null, List.of()));
+            eventually(() -> assertThat(clerk.follow(new FollowView.Query("4711", foreign)))
+                    .isEqualTo(new FollowView(List.of(), null, 0, null, List.of())));
         } finally {
             cli("user", "rm", "trail-clerk", "--yes");
         }
@@ -173,6 +240,8 @@ class FollowTest {
         List<Long> tags = new ArrayList<>();
         while (tags.size() < jobs.length) {
             tags.add(take(queue));
+            // The watch lasts as long as it is repeated.
+            root.watchMessages(queue, MessageQuery.NEWEST.atMost(1));
         }
         for (long tag : tags.reversed()) {
             channel.basicAck(tag, false);

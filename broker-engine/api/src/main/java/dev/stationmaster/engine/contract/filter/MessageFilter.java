@@ -105,9 +105,14 @@ public final class MessageFilter {
                 .map(one -> new Verdict(
                         one.toString(),
                         one.field().toString(),
-                        facts.of(one.field()).stream().map(Value::text).toList(),
+                        facts.of(shown(one.field())).stream().map(Value::text).toList(),
                         one.holds(facts)))
                 .toList();
+    }
+
+    /// Decoded header values are not quoted, because the console may have masked them by name.
+    private static Field shown(Field field) {
+        return field.kind() == Field.Kind.CONTENT ? Field.of(Field.Kind.TEXT) : field;
     }
 
     /// Fields of the body that it names, as they can be typed, each once.
