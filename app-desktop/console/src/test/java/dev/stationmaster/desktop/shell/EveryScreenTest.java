@@ -150,11 +150,13 @@ class EveryScreenTest extends WindowTest {
                             .stream()
                             .map(kind -> kind.getValue() + " " + kind.getKey())
                             .collect(Collectors.toSet())
-                    : figures(rows.toString());
+                    : figures(chart.facts().columns() + " " + rows);
             Set<String> said = chart instanceof LanesChart
                     ? Set.of(told.replaceAll("^Deliveries: |\\.$", "").split(", "))
                     : figures(told);
-            if (said.isEmpty() || !figures.containsAll(said)) {
+            // The figures of the system map are read from its boxes and lines, which are buttons.
+            boolean needsFigures = !"system-map".equals(chart.getId());
+            if ((needsFigures && said.isEmpty()) || !figures.containsAll(said)) {
                 faults.add(place.address() + " says “" + told + "” of " + rows);
             }
         });
@@ -281,7 +283,7 @@ class EveryScreenTest extends WindowTest {
                 .contains("act-connect")
                 .allMatch(
                         id -> id.matches(
-                                "(system|follow)-.*|attention-all|banner-partitions|topic-(copy|messages)|(exchange|queue)-.*|logs-.*|doctor-.*|state-.*|setting-.*|word-.*|copy-command|(messages|stations)-columns|stations-star|schema-load|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
+                                "(system|follow)-.*|attention-all|dead-letters-fold|banner-partitions|topic-(copy|messages)|(exchange|queue)-.*|logs-.*|doctor-.*|state-.*|setting-.*|word-.*|copy-command|(messages|stations)-columns|stations-star|schema-load|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
                                         + "|next-page|session-(connection|group-.*)|more-letters|journey|letter-journey|compare|load-whole|messages-export|user-password)"));
     }
 
