@@ -81,6 +81,12 @@ class FirstUseTest {
                 .start();
         try {
             awaitDeadLetter(cluster, SampleTraffic.STATION);
+            await().atMost(TIMEOUT).untilAsserted(() -> {
+                assertThat(cluster.run("map").out()).contains("service:web-shop", "service:warehouse");
+                assertThat(cluster.run("tail", "sample-shipments", "--since", "1h", "--count", "1")
+                                .out())
+                        .contains("correlation-id");
+            });
             RunningCluster.signal("INT", List.of(sample.pid()));
             assertThat(sample.waitFor(TIMEOUT)).isTrue();
         } finally {

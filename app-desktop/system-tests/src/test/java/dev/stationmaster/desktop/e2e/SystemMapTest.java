@@ -167,6 +167,14 @@ class SystemMapTest {
         });
     }
 
+    @Test
+    void theCommandPrintsTheFlows() {
+        eventually(() -> assertThat(
+                        Cli.run("map", "--data", cluster.data().toString()).out())
+                .containsPattern("exchange shop.events +station Billing.Invoices +route +[0-9.]+"));
+        assertThat(cluster.run("map").json().path("flows")).isNotEmpty();
+    }
+
     private Flow flow(String text) {
         Map<String, Flow> flows = flows(link.connections().map());
         assertThat(flows).containsKey(text);

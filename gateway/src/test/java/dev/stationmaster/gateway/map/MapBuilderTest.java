@@ -1,0 +1,78 @@
+package dev.stationmaster.gateway.map;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.engine.contract.ExchangeLinks;
+import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.contract.AttentionView;
+import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.contract.SystemMapView;
+import dev.stationmaster.gateway.watch.ActiveClients;
+import dev.stationmaster.gateway.watch.Picture;
+import dev.stationmaster.gateway.watch.Sample;
+import dev.stationmaster.gateway.watch.StationFigures;
+import dev.stationmaster.metadata.Client;
+import dev.stationmaster.metadata.ClientType;
+import dev.stationmaster.metadata.Producer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class MapBuilderTest {
+    private static final int STATIONS = 2_000;
+
+    @Test
+    void withoutTheNodesReportsSdkClientsAreDrawnWithUnknownFigures() {
+        List<StationFigures> stations =
+                IntStream.range(0, STATIONS).mapToObj(i -> station("s" + i)).toList();
+        List<Producer> producers = stations.stream()
+                .map(station -> Producer.of(client(station.name())))
+                .toList();
+        Sample sample = new Sample(0, 0, Optional.empty(), Optional.empty(), Map.of(), Map.of(), List.of());
+        Picture picture = new Picture(sample, Optional.empty(), 0, stations, List.of(), Map.of(), Map.of());
+        UseCollector.Result found = new UseCollector(Optional.empty(), 1)
+                .collect(stations, new ActiveClients(producers, List.of(), true), List.of());
+        MapFacts facts = new MapFacts(
+                1,
+                picture,
+                List.copyOf(found.uses()),
+                Set.of(),
+                ExchangeLinks.NONE,
+                List.of(),
+                Optional.empty(),
+                List.of());
+
+        SystemMapView map = new MapBuilder(facts, Rights.ROOT, new MapProblems(AttentionView.UNKNOWN)).build(List.of());
+
+        assertThat(map.flows()).hasSize(STATIONS).allMatch(flow -> flow.rate() == null);
+        assertThat(map.vertices())
+                .filteredOn(vertex -> vertex.kind().equals(SystemMapView.STATION))
+                .hasSize(STATIONS)
+                .allMatch(vertex -> vertex.deadLetters() == null);
+    }
+
+    private static Client client(String station) {
+        return new Client(
+                station,
+                "to" + station,
+                ClientType.APPLICATION,
+                station,
+                "app",
+                "go",
+                1,
+                1,
+                true,
+                List.of(),
+                Instant.EPOCH,
+                Instant.EPOCH);
+    }
+
+    private static StationFigures station(String name) {
+        return StationFigures.unmeasured(new StationsReply.Station(
+                name, name, "root", "", "", 0, "file", 1, 0, true, true, "", "", false, List.of(), List.of()));
+    }
+}
