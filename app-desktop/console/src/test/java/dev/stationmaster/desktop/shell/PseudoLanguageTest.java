@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PseudoLanguageTest {
     private static final String BUNDLE = "dev/stationmaster/desktop/i18n/texts";
     private static final String PROPER_NAMES =
-            "Stationmaster Ctrl Shift Java curl WebSocket NATS MQTT AMQP gRPC Prometheus";
+            "Stationmaster Ctrl Shift Java curl WebSocket NATS MQTT AMQP gRPC Prometheus amq.default";
     /// Commands, payloads and the keywords of filters are not translated.
     private static final Set<String> CODE_STYLES = Set.of("mono", "word");
 

@@ -78,7 +78,7 @@ final class ExchangeLayout {
     /// @param exchanges those to draw, which include the ends of the edges
     ExchangeLayout(List<ExchangeInfo> exchanges, List<ExchangeEdge> edges, double width) {
         double usable = Math.max(WIDTH_MIN, width);
-        boxWidth = Math.floor(Math.clamp(usable * 0.3, 180, 320));
+        boxWidth = Math.floor(Math.clamp(usable / 3, 180, 320));
         queueLeft = Math.floor(usable - MARGIN / 2 - boxWidth);
         for (ExchangeEdge edge : edges) {
             if (edge.kind().equals(ExchangeEdge.DEAD_LETTER)) {

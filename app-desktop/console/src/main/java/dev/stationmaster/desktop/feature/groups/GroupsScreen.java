@@ -111,7 +111,7 @@ public final class GroupsScreen extends ModelScreen<GroupsModel> {
                 pause,
                 desk.actions().button(life, Action.GROUP_REMOVE, removing, "danger"));
         advice = new AdvicePane(desk, keepLonger, false);
-        chosen.getChildren().setAll(advice, buttons);
+        chosen.getChildren().setAll(new PlainScroll(advice), buttons);
         columns();
         desk.actions().menu(table, this::deeds);
         HBox foot = new HBox(sum);
