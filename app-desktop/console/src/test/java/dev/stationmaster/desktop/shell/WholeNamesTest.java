@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.desktop.control.DataTable;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.preview.LongNames;
 import dev.stationmaster.desktop.preview.ManyStations;
+import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.shots.TextAudit;
 import dev.stationmaster.testing.IntegrationTest;
@@ -91,6 +93,15 @@ class WholeNamesTest {
         assertThat(headings()).isEqualTo(fitting);
     }
 
+    @Test
+    void veryLongNamesHideNeitherRatesNorRetention() throws Exception {
+        console.close();
+        console = new OffscreenConsole(LongNames.of(new PreviewLink()), folder);
+        go(new Place.Stations());
+
+        assertThat(headings()).contains("in / s", "out / s", "retention");
+    }
+
     private void go(Place place) throws Exception {
         console.act(() -> console.desk().navigator().go(place));
     }
@@ -126,8 +137,6 @@ class WholeNamesTest {
         List<Text> names = Camera.onFx(() -> TextAudit.visibleNodes(list)
                 .filter(node -> node instanceof Text
                         && node.getParent() instanceof Labeled label
-                        // The group beside a station's lag is truncated, so that it hides no column.
-                        && label.getMaxWidth() < 0
                         && String.valueOf(label.getText()).matches(".*(prod\\.|invoice-).*"))
                 .map(Text.class::cast)
                 .toList());

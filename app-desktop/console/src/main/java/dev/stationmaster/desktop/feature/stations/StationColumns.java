@@ -34,7 +34,7 @@ final class StationColumns {
             (Row row) -> row.queue() == null ? row.name() : row.queue().label().toLowerCase(Locale.ROOT));
 
     /// A longer name of a group is truncated instead of hiding other columns.
-    private static final double GROUP_WIDTH_MAX = 110;
+    private static final double GROUP_WIDTH_MAX = 170;
 
     private interface Painter {
         void draw(TableCell<?, ?> cell, StationLine line, Row row);
