@@ -8,6 +8,7 @@ import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.router.Subscriber;
 import dev.stationmaster.engine.router.Subscription;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// The router as the streams of one account see it: with the account's own subjects and what it imports. Replies of
 /// other accounts keep the token that marks them, so that answers find their way back. Thread-safe.
@@ -33,8 +34,8 @@ public final class AccountRouter implements Router {
     }
 
     @Override
-    public boolean deliverToPlain(String routeSubject, Message message) {
-        return board.deliverToPlain(space.outgoing(routeSubject), outgoing(message, message.subject()));
+    public boolean deliverExcept(String routeSubject, Message message, Predicate<String> isExcludedQueue) {
+        return board.deliverExcept(space.outgoing(routeSubject), outgoing(message, message.subject()), isExcludedQueue);
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /// Sends a dead letter to a connected member on `$memphis_dls_…`, as releases up to 0.4.0 do: not stored, and
 /// without a reply subject, so that the member acknowledges it by ID. Thread-safe.
@@ -24,10 +25,12 @@ record DirectResend(Router router) {
         return send(letter, group, edited, router::deliver);
     }
 
-    /// Beside a stored copy, for the programs that only subscribe. The SDKs are in a queue group, and pull the
-    /// copy.
+    /// Beside a stored copy, for the programs that only subscribe. The SDKs and the members of other protocols pull
+    /// the copy; they are recognized by the names of their queue groups.
     void sendToListeners(DeadLetter letter, String group, List<Map.Entry<String, String>> edited) {
-        send(letter, group, edited, router::deliverToPlain);
+        Predicate<String> pullsTheCopy = queue ->
+                queue.startsWith("$memphis_") || queue.replace('.', '#').equals(group.replace('.', '#'));
+        send(letter, group, edited, (subject, message) -> router.deliverExcept(subject, message, pullsTheCopy));
     }
 
     private static boolean send(

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.router;
 
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
+import java.util.function.Predicate;
 
 /// The switchboard of one node. Thread-safe; no call blocks.
 ///
@@ -18,8 +19,8 @@ public interface Router {
     /// @return whether anybody, here or on another node, was interested
     boolean deliver(String routeSubject, Message message);
 
-    /// As [#deliver], but to no queue group. By default to nobody.
-    default boolean deliverToPlain(String routeSubject, Message message) {
+    /// As [#deliver], but not to the excluded queue groups. By default to nobody.
+    default boolean deliverExcept(String routeSubject, Message message, Predicate<String> isExcludedQueue) {
         return false;
     }
 

@@ -13,6 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The router of one node: one tree holds the interest of this node's subscribers and of other nodes.
@@ -117,8 +119,13 @@ public final class SwitchBoard implements Router, RemoteRoutes {
     }
 
     @Override
-    public boolean deliverToPlain(String routeSubject, Message message) {
-        return fanOut(routeSubject, message, 0, 0, List.of());
+    public boolean deliverExcept(String routeSubject, Message message, Predicate<String> isExcludedQueue) {
+        List<String> queues = interest.match(routeSubject).stream()
+                .flatMap(matched -> Stream.of(matched.groups()))
+                .map(Group::queue)
+                .filter(isExcludedQueue.negate())
+                .toList();
+        return fanOut(routeSubject, message, 0, 0, queues);
     }
 
     @Override
