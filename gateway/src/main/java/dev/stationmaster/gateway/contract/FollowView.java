@@ -78,7 +78,8 @@ public record FollowView(
     public record Letter(long id, String reason) {}
 
     /// @param cause `unavailable`, `damaged`, `consumed` (removed once acknowledged), `removed` (by retention or by a
-    ///     user) or `dead-letters` (they could not be read); later releases may add others
+    ///     user), `compressed` (only the headers were searched) or `dead-letters` (they could not be read); later
+    ///     releases may add others
     /// @param station `""` for all
     /// @param partition 0 for any
     /// @param beforeMillis only messages stored before this time are affected; null if any may be
@@ -92,6 +93,13 @@ public record FollowView(
         public static final String CONSUMED = "consumed";
         public static final String REMOVED = "removed";
         public static final String DEAD_LETTERS = "dead-letters";
+        public static final String COMPRESSED = "compressed";
+
+        private Gap wider(Gap other) {
+            return beforeMillis == null || (other.beforeMillis != null && beforeMillis >= other.beforeMillis)
+                    ? this
+                    : other;
+        }
     }
 
     public FollowView {
@@ -100,7 +108,9 @@ public record FollowView(
                         .thenComparingLong(hit -> hit.message().sequence())
                         .reversed())
                 .toList();
-        gaps = gaps.stream().distinct().toList();
+        Map<Gap, Gap> byPlace = new LinkedHashMap<>();
+        gaps.forEach(gap -> byPlace.merge(new Gap(gap.cause, gap.station, gap.partition, null), gap, Gap::wider));
+        gaps = List.copyOf(byPlace.values());
     }
 
     /// The result so far, after the next page.

@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.message;
 import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.contract.DispositionQuery;
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.contract.filter.Candidate;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
 import dev.stationmaster.engine.input.Instants;
 import dev.stationmaster.engine.message.HeaderText;
@@ -34,6 +35,7 @@ record DeadLetterSearch(DeadLetterStore store, MessageSchemas schemas, MessagesQ
                 DeadLetterChoice.ofStation(station.name()), place(source.position()), ROWS, MessagesQuery.HEAD_BYTES));
         FieldReader fields = new FieldReader(schemas, station);
         List<DeadLetter> found = new ArrayList<>();
+        List<FollowView.Gap> gaps = new ArrayList<>();
         int searched = 0;
         long bytes = 0;
         while (searched < rows.size() && found.size() < HITS_MAX && bytes < BYTES_MAX) {
@@ -43,6 +45,12 @@ record DeadLetterSearch(DeadLetterStore store, MessageSchemas schemas, MessagesQ
             bytes += row.size();
             if (filter.matches(new FieldSearch.Read(asMessage(station, whole), fields))) {
                 found.add(row);
+            } else if (Candidate.isCompressed(row.payload())) {
+                gaps.add(new FollowView.Gap(
+                        FollowView.Gap.COMPRESSED,
+                        station.name(),
+                        0,
+                        row.sentAt().toEpochMilli() + 1));
             }
         }
         Optional<DeadLetter> last =
@@ -50,7 +58,7 @@ record DeadLetterSearch(DeadLetterStore store, MessageSchemas schemas, MessagesQ
         return new FollowSource.Slice(
                 hits(station, found),
                 searched,
-                List.of(),
+                gaps,
                 last.map(row ->
                         source.at(row.id() + "@" + row.lastAt(), row.lastAt().toEpochMilli())));
     }

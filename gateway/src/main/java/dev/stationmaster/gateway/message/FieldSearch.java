@@ -77,21 +77,25 @@ record FieldSearch(PartitionReader partition, FieldReader fields, MessageFilter 
         List<BrowsePage.Message> found = new ArrayList<>();
         List<Integer> lookedAt = new ArrayList<>();
         int looked = 0;
+        long compressedNanos = 0;
         for (BrowsePage.Message stored : piece.messages()) {
             looked++;
             StoredMessage message = new StoredMessage(partition.number(), stored);
             if (filter.matches(new Read(message, fields))) {
                 found.add(stored);
                 lookedAt.add(looked);
+            } else if (Candidate.isCompressed(stored.payload())) {
+                compressedNanos = Math.max(compressedNanos, stored.storedNanos());
             }
         }
         return new BrowsePage(
-                piece.result(),
-                found,
-                piece.next(),
-                piece.more(),
-                piece.damaged(),
-                new BrowsePage.Looked(lookedAt, looked, piece.looked().lastNanos()),
-                piece.last());
+                        piece.result(),
+                        found,
+                        piece.next(),
+                        piece.more(),
+                        piece.damaged(),
+                        new BrowsePage.Looked(lookedAt, looked, piece.looked().lastNanos()),
+                        piece.last())
+                .toBuilder().compressedNanos(compressedNanos).build();
     }
 }

@@ -29,14 +29,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Searches the messages and dead letters of all readable stations for one ID. Each source is read once, and then
-/// always
-/// those that have come least far back in time. The cursor holds all state, so a search is cancelled by not continuing
-/// it. Thread-safe.
+/// always those that have come least far back in time. The cursor holds all state, so a search is cancelled by not
+/// continuing it. Thread-safe.
 public final class FollowQuery {
     /// Half of the pages that the [MessageBrowser] reads at once.
     private static final int PARALLEL_READS = 4;
@@ -206,7 +207,10 @@ public final class FollowQuery {
 
     private Slice readMessages(FollowSource source, StationsReply.Station station, MessageFilter filter)
             throws InterruptedException {
-        MessageBrowser.Page page = browser.searchAvailable(
+        LongAccumulator compressedNanos = new LongAccumulator(Math::max, 0);
+        MessageBrowser observed = browser.observedBy(
+                piece -> compressedNanos.accumulate(Objects.requireNonNullElse(piece.compressedNanos(), 0L)));
+        MessageBrowser.Page page = observed.searchAvailable(
                 station,
                 0,
                 BrowsePosition.parse(source.position().isEmpty() ? "newest" : source.position()),
@@ -215,6 +219,10 @@ public final class FollowQuery {
                 filter.toString(),
                 MessagesQuery.unresponsive(watch.look().station(station.name())));
         List<Gap> gaps = new ArrayList<>();
+        if (compressedNanos.get() > 0) {
+            gaps.add(new Gap(
+                    Gap.COMPRESSED, station.name(), 0, TimeUnit.NANOSECONDS.toMillis(compressedNanos.get()) + 1));
+        }
         page.missing().forEach(partition -> gaps.add(new Gap(Gap.UNAVAILABLE, station.name(), partition, null)));
         page.damaged().forEach(place -> gaps.add(new Gap(Gap.DAMAGED, station.name(), place.partition(), null)));
         return new Slice(

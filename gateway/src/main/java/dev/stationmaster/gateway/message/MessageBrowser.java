@@ -82,21 +82,33 @@ public final class MessageBrowser {
     private final MessageSchemas schemas;
     private final Semaphore room;
     private final boolean includesAcknowledged;
+    private final Consumer<BrowsePage> onPiece;
 
     public MessageBrowser(BrokerLink link, MessageSchemas schemas) {
-        this(link, schemas, new Semaphore(ROOM, true), false);
+        this(link, schemas, new Semaphore(ROOM, true), false, _ -> {});
     }
 
-    private MessageBrowser(BrokerLink link, MessageSchemas schemas, Semaphore room, boolean includesAcknowledged) {
+    private MessageBrowser(
+            BrokerLink link,
+            MessageSchemas schemas,
+            Semaphore room,
+            boolean includesAcknowledged,
+            Consumer<BrowsePage> onPiece) {
         this.link = link;
         this.schemas = schemas;
         this.room = room;
         this.includesAcknowledged = includesAcknowledged;
+        this.onPiece = onPiece;
     }
 
     /// See [BrowseRequest#includesAcknowledged]. Both browsers share one memory limit.
     MessageBrowser includingAcknowledged() {
-        return new MessageBrowser(link, schemas, room, true);
+        return new MessageBrowser(link, schemas, room, true, onPiece);
+    }
+
+    /// The same browser, which reports each piece that it reads for a page, on any thread.
+    MessageBrowser observedBy(Consumer<BrowsePage> observer) {
+        return new MessageBrowser(link, schemas, room, includesAcknowledged, observer);
     }
 
     /// @param partition 0 for all
@@ -180,7 +192,10 @@ public final class MessageBrowser {
         return readers.stream()
                 .map(reader -> new Lane(
                         reader.number(),
-                        pieces(reader, where),
+                        pieces(reader, where).andThen(piece -> {
+                            onPiece.accept(piece);
+                            return piece;
+                        }),
                         from.request(reader.number(), messages, bytes, extent.headBytes(), where)))
                 .toList();
     }

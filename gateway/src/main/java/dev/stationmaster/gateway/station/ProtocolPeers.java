@@ -34,7 +34,8 @@ record ProtocolPeers(@Nullable List<LiveSubscriber> subscribers, Map<String, Str
                 client.publishes().forEach(each -> labels.put(each.producer(), client.name()));
             }
         }
-        return new ProtocolPeers(List.copyOf(subscribers.values()), labels);
+        boolean isUnknown = subscribers.isEmpty() && !flows.silentNodes().isEmpty();
+        return new ProtocolPeers(isUnknown ? null : List.copyOf(subscribers.values()), labels);
     }
 
     private static LiveSubscriber sum(LiveSubscriber one, LiveSubscriber other) {

@@ -18,7 +18,7 @@ import java.util.Set;
 public final class FollowText {
     private static final int GROUPS_MAX = 3;
     private static final Set<String> CAUSES =
-            Set.of(Gap.UNAVAILABLE, Gap.DAMAGED, Gap.CONSUMED, Gap.REMOVED, Gap.DEAD_LETTERS);
+            Set.of(Gap.UNAVAILABLE, Gap.DAMAGED, Gap.CONSUMED, Gap.REMOVED, Gap.DEAD_LETTERS, Gap.COMPRESSED);
 
     private FollowText() {}
 

@@ -23,6 +23,7 @@ import dev.stationmaster.desktop.theme.Tone;
 import dev.stationmaster.gateway.contract.FollowView;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
+import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -249,9 +251,8 @@ class FollowTest {
         eventually(() ->
                 assertThat(root.messages(queue, MessageQuery.NEWEST).messages()).isEmpty());
         assertThat(follow(reader, "job").hits()).isEmpty();
-        publish(queue, "deleted", "purged");
+        publish(queue, "deleted");
         root.deleteMessages(queue, List.of(new MessagePlace(1, 82)));
-        cli("station", "purge", queue, "--yes");
 
         List<MessagesView.Message> shown =
                 root.watchMessages(queue, MessageQuery.NEWEST).messages();
@@ -262,6 +263,39 @@ class FollowTest {
                 .extracting(MessagesView.Delivery::disposition)
                 .containsExactly("acknowledged");
         assertThat(cli("tail", queue, "id(7)", "--since=1h", "--count=1").out()).isEqualToIgnoringNewLines("job 7");
+
+        root.deleteMessages(queue, List.of(new MessagePlace(1, 81)));
+        assertThat(root.watchMessages(queue, MessageQuery.NEWEST).messages()).hasSize(jobs.length - 1);
+        publish(queue, "purged");
+        cli("station", "purge", queue, "--yes");
+        assertThat(root.watchMessages(queue, MessageQuery.NEWEST).messages()).isEmpty();
+    }
+
+    @Test
+    void deliverySettingsMatchNothingAndCompressedPayloadsAreReported() throws Exception {
+        String queue = declare("trail.packed");
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+            out.write(bytes("order 600000"));
+        }
+        AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
+                .expiration("600000")
+                .correlationId("zip-8")
+                .build();
+        channel.basicPublish("", queue, properties, packed.toByteArray());
+        publish(queue, "plain");
+
+        eventually(() -> {
+            FollowView result = follow(reader, "600000");
+            assertThat(result.hits()).isEmpty();
+            assertThat(FollowText.conclusion(result)).endsWith("some could not be searched.");
+            assertThat(FollowText.gaps(result, 3))
+                    .singleElement()
+                    .asString()
+                    .contains("compressed payloads in " + queue);
+        });
+        assertThat(follow(reader, "packed").hits()).isEmpty();
+        assertThat(follow(reader, "zip-8").hits()).hasSize(1);
     }
 
     @Test

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param last sequence that the stream had reached when the page was begun
 /// @param removedBy if the page was to start at the sequence of a removed message: `age`, `size`, `ttl`, `purge`,
 ///     `delete` or `consumed`. Null otherwise, or if the cause is no longer known
+/// @param compressedNanos in a search, the stored time of the newest message that did not match and has a compressed
+///     payload; null for none, and from a node of an earlier release
 public record BrowsePage(
         Result result,
         List<Message> messages,
@@ -22,7 +24,20 @@ public record BrowsePage(
         List<Long> damaged,
         Looked looked,
         long last,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String removedBy) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String removedBy,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long compressedNanos) {
+
+    public BrowsePage(
+            Result result,
+            List<Message> messages,
+            long next,
+            boolean more,
+            List<Long> damaged,
+            Looked looked,
+            long last,
+            @Nullable String removedBy) {
+        this(result, messages, next, more, damaged, looked, last, removedBy, null);
+    }
 
     public BrowsePage(
             Result result,
@@ -43,10 +58,12 @@ public record BrowsePage(
     public static final class Builder {
         private final BrowsePage base;
         private @Nullable String removedBy;
+        private @Nullable Long compressedNanos;
 
         private Builder(BrowsePage base) {
             this.base = base;
             this.removedBy = base.removedBy;
+            this.compressedNanos = base.compressedNanos;
         }
 
         public Builder removedBy(@Nullable String cause) {
@@ -54,9 +71,23 @@ public record BrowsePage(
             return this;
         }
 
+        /// @param nanos 0 for none
+        public Builder compressedNanos(long nanos) {
+            compressedNanos = nanos == 0 ? null : (Long) nanos;
+            return this;
+        }
+
         public BrowsePage build() {
             return new BrowsePage(
-                    base.result, base.messages, base.next, base.more, base.damaged, base.looked, base.last, removedBy);
+                    base.result,
+                    base.messages,
+                    base.next,
+                    base.more,
+                    base.damaged,
+                    base.looked,
+                    base.last,
+                    removedBy,
+                    compressedNanos);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.stationmaster.engine.stream.StreamConfig;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -49,8 +50,10 @@ final class MessageTaps {
         if (used.remove(stream)) {
             group.schedule(PERIOD_NANOS, () -> maybeEnd(stream));
         } else {
-            stream.setTap(null);
-            taps.remove(stream);
+            // If this node was elected again meanwhile, the stream has the tap of the new term.
+            if (Objects.equals(taps.remove(stream), stream.tap())) {
+                stream.setTap(null);
+            }
             shareMemory();
         }
     }

@@ -98,6 +98,7 @@ final class SearchRead {
     private int looked;
     private long lastNanos;
     private long last;
+    private long compressedNanos;
 
     /// @throws dev.stationmaster.engine.contract.filter.FilterSyntaxException when the request's filter is none
     SearchRead(BrowseRequest request, DispositionLookup dispositions) {
@@ -194,6 +195,8 @@ final class SearchRead {
                 bytes += size;
                 found.add(PageRead.message(head, payload));
                 lookedAt.add(looked + 1);
+            } else if (Candidate.isCompressed(head.message().payload())) {
+                compressedNanos = Math.max(compressedNanos, head.message().timeNanos());
             }
             looked++;
             lastNanos = head.message().timeNanos();
@@ -214,12 +217,13 @@ final class SearchRead {
 
     BrowsePage page() {
         return new BrowsePage(
-                BrowsePage.Result.READ,
-                found,
-                next,
-                more,
-                damaged,
-                new BrowsePage.Looked(lookedAt, looked, lastNanos),
-                last);
+                        BrowsePage.Result.READ,
+                        found,
+                        next,
+                        more,
+                        damaged,
+                        new BrowsePage.Looked(lookedAt, looked, lastNanos),
+                        last)
+                .toBuilder().compressedNanos(compressedNanos).build();
     }
 }

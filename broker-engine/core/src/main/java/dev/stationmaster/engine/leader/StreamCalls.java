@@ -12,6 +12,7 @@ import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.leader.InfoAnswers.StreamDetails;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.StoredMessage;
+import dev.stationmaster.engine.partition.StreamTap;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.stream.StreamConfig;
@@ -140,6 +141,11 @@ final class StreamCalls {
         }
         if (sequence <= 0 || sequence > stream.partition().stats().lastSequence()) {
             throw new ApiRefusal(JetStreamErrors.GENERIC_10057.with("err", "stream store EOF"));
+        }
+        StreamTap tap = stream.partition().tap();
+        if (tap != null) {
+            // It may hold a message that was acknowledged, and so is no longer stored.
+            tap.onDiscarded(sequence, sequence);
         }
         if (!stream.partition().has(sequence)) {
             throw new ApiRefusal(JetStreamErrors.SEQUENCE_NOT_FOUND.with("seq", sequence));

@@ -319,7 +319,12 @@ public final class Partition implements PartitionView {
     }
 
     public Outcome purge(PartitionCommand.PurgeStream command) {
-        return change(() -> purges.apply(command));
+        Outcome outcome = change(() -> purges.apply(command));
+        if (tap != null && outcome instanceof Outcome.Done) {
+            // The stream reports no removal for the acknowledged messages, which only the tap still has.
+            tap.onDiscarded(0, command.beforeSequence() > 0 ? command.beforeSequence() - 1 : Long.MAX_VALUE);
+        }
+        return outcome;
     }
 
     public Outcome deleteMessage(long sequence) {
@@ -521,8 +526,8 @@ public final class Partition implements PartitionView {
         stream.observeRemovals(next == null ? ledgers : new TappedRemovals(stream, ledgers, next));
     }
 
-    @Nullable
-    StreamTap tap() {
+    @Override
+    public @Nullable StreamTap tap() {
         return tap;
     }
 

@@ -88,6 +88,10 @@ public interface PartitionView {
     /// Sets the tap of this replica, or null for none. It is not replicated state.
     default void setTap(@Nullable StreamTap tap) {}
 
+    default @Nullable StreamTap tap() {
+        return null;
+    }
+
     /// Whether it has [dev.stationmaster.engine.message.ResentCopies].
     default boolean hasCopies() {
         return false;

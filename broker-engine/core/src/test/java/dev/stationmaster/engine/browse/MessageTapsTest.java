@@ -45,6 +45,19 @@ class MessageTapsTest {
     }
 
     @Test
+    void theTapOfAnEarlierTermEndsWithoutDetachingTheCurrentOne() {
+        taps.of(queue, WATCHING);
+        group.advance(PERIOD_MILLIS - 1);
+        MessageTap current = new MessageTaps(group).of(queue, WATCHING);
+
+        group.advance(2);
+        assertThat(queue.tap()).isSameAs(current);
+
+        group.advance(PERIOD_MILLIS);
+        assertThat(queue.tap()).isNull();
+    }
+
+    @Test
     void theTapsOfAGroupShareOneLimit() {
         MessageTap tap = taps.of(queue, WATCHING);
         byte[] tenth = new byte[(int) (MessageTaps.BYTES_MAX / 10)];

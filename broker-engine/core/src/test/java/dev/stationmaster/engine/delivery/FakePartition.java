@@ -10,6 +10,7 @@ import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.partition.MessageHead;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.StoredMessage;
+import dev.stationmaster.engine.partition.StreamTap;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.stream.RemovalTrail;
 import dev.stationmaster.engine.stream.StreamConfig;
@@ -26,6 +27,7 @@ import java.util.function.Predicate;
 
 /// A stream as a map of messages, and its consumers as maps of pending ones.
 public final class FakePartition implements PartitionView {
+    private StreamTap tap;
     private final long id;
     private final StreamConfig config;
     private final long created;
@@ -45,6 +47,16 @@ public final class FakePartition implements PartitionView {
         this.id = id;
         this.config = config;
         this.created = created;
+    }
+
+    @Override
+    public void setTap(StreamTap next) {
+        tap = next;
+    }
+
+    @Override
+    public StreamTap tap() {
+        return tap;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.contract.filter;
 
 import dev.stationmaster.engine.contract.AmqpProperties;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -27,6 +28,14 @@ public interface Candidate {
 
     /// All values of a header, in the order stored; the case of the name does not count.
     List<String> header(String name);
+
+    /// Whether the payload begins like gzip, zstd, LZ4 or zlib data, in which a filter finds nothing.
+    static boolean isCompressed(byte[] payload) {
+        int start = payload.length < Long.BYTES ? 0 : ByteBuffer.wrap(payload).getInt();
+        // The fourth zlib header, 0x785e, is also the text `x^`.
+        boolean isZlib = start >>> 16 == 0x7801 || start >>> 16 == 0x789c || start >>> 16 == 0x78da;
+        return start >>> 8 == 0x1f8b08 || start == 0x28b52ffd || start == 0x04224d18 || isZlib;
+    }
 
     /// Visits the name and value of each header. A candidate that visits none is searched by its payload alone.
     default void forEachHeader(BiConsumer<String, String> action) {}

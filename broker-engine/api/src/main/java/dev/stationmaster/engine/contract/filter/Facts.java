@@ -1,7 +1,6 @@
 package dev.stationmaster.engine.contract.filter;
 
 import dev.stationmaster.engine.contract.AmqpProperties;
-import dev.stationmaster.engine.contract.MqttStoredProperties;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,21 +61,10 @@ final class Facts {
                 : amqp.find(name).stream().map(Value::ofJson).toList();
     }
 
-    /// The broker's own headers are left out: their values are not what a publisher sent.
     private List<Value> content() {
         List<Value> values = new ArrayList<>(text());
-        message.forEachHeader((name, value) -> {
-            if (name.equals(AmqpProperties.HEADER)) {
-                AmqpProperties.decode(value)
-                        .ifPresent(properties -> properties.rows().forEach(row -> values.add(Value.of(row.value()))));
-            } else if (name.equals(MqttStoredProperties.HEADER)) {
-                MqttStoredProperties properties = MqttStoredProperties.decode(value);
-                values.add(Value.of(properties.correlationData()));
-                properties.userValues().forEach(user -> values.add(Value.of(user)));
-            } else if (name.equals("sm-key") || !(name.startsWith("sm-") || name.startsWith("$memphis"))) {
-                values.add(Value.of(value));
-            }
-        });
+        message.forEachHeader((name, value) ->
+                SearchedHeaders.valuesOf(name, value).map(Value::of).forEach(values::add));
         return values;
     }
 

@@ -64,6 +64,9 @@ class MessageFilterTest {
         public void forEachHeader(BiConsumer<String, String> action) {
             action.accept("correlation-id", "req-0815");
             action.accept(PRODUCER, "Checkout");
+            action.accept("Nats-Stream-Source", "origin 5150 > >");
+            action.accept("Nats-Msg-Id", "pay-33");
+            action.accept("Content-Type", "application/json");
             // MQTT correlation data `mq-77`, and then a value that is cut off.
             action.accept("sm-mqtt", "AQEJAAVtcS03Nw==");
             action.accept("sm-mqtt", "AQEJAAU=");
@@ -87,6 +90,9 @@ class MessageFilterTest {
             correlation            | {}                | false
             [0]                    | a[0]              | true
             id(REQ-0815)           | {}                | true
+            id(5150)               | {}                | false
+            application            | {}                | false
+            id(pay-33)             | {}                | true
             id(mq-77)              | {}                | true
             id(4711)               | 14711 a4711 47110 | false
             id(4711)               | 14711 order_4711  | true
