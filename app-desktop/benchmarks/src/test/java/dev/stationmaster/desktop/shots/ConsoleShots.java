@@ -17,6 +17,7 @@ import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.StationSchema;
 import dev.stationmaster.gateway.contract.StationsView;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
+import javax.imageio.ImageIO;
 
 /// Photographs the main views of a running cluster, light and dark: `--api URL --user U --password P --out DIR`, and
 /// with `--kill N` also the cluster without node N, which stays killed. `--mend STATION` really mends the dead letters
@@ -48,6 +50,7 @@ import javafx.scene.control.TextInputControl;
 public final class ConsoleShots {
     private static final double WIDTH = 1280;
     private static final double HEIGHT = 800;
+    private static final int MAP_HEIGHT = 440;
     private static final int BEATS_TO_LOAD = 30;
 
     private static final String ORDER_SCHEMA = """
@@ -134,6 +137,9 @@ public final class ConsoleShots {
         window.act(4, () -> window.theme.toneProperty().set(Tone.LIGHT));
         window.go(Place.Overview.ALL);
         window.save("map");
+        // The sample fills only the top, and the README's commands follow the picture.
+        File map = folder.resolve("map.png").toFile();
+        ImageIO.write(ImageIO.read(map).getSubimage(0, 0, (int) WIDTH, MAP_HEIGHT), "png", map);
         window.go(new Place.Cluster());
         window.press("steps-hide");
         window.save("cluster");

@@ -3,7 +3,6 @@ package dev.stationmaster.desktop.map;
 import dev.stationmaster.desktop.map.MapGraph.LineId;
 import dev.stationmaster.desktop.map.MapLayout.Shape;
 import dev.stationmaster.desktop.map.MapLayout.Track;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -41,13 +40,17 @@ final class LayeredLayout {
 
     /// Synchronized because ELK initializes shared state lazily.
     ///
-    /// @param previous its boxes keep their order within each column
-    static synchronized MapLayout of(Shape shape, MapLayout previous) {
+    /// @param latest its boxes keep their order within each column, unless most lines are new
+    static synchronized MapLayout of(Shape shape, MapLayout latest) {
+        long known = shape.lines().keySet().stream()
+                .filter(latest.tracks()::containsKey)
+                .count();
+        MapLayout previous = known * 2 >= shape.lines().size() ? latest : MapLayout.EMPTY;
         if (shape.lines().isEmpty()) {
             return withUnconnected(new MapLayout(shape, 0, MARGIN, Map.of(), Map.of()));
         }
         ElkNode graph = newGraph();
-        if (Collections.disjoint(previous.tracks().keySet(), shape.lines().keySet())) {
+        if (previous.tracks().isEmpty()) {
             // Alphabetical, where that adds no crossing.
             graph.setProperty(LayeredOptions.CONSIDER_MODEL_ORDER_STRATEGY, OrderingStrategy.PREFER_EDGES);
         }

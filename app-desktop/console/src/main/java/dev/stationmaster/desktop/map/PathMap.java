@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.map;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
@@ -14,7 +15,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import javafx.geometry.Insets;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
 /// The stations in which an ID was found, on the system map. A line is solid only where a producer or a delivery was
 /// recorded; other connections between the stations are dashed.
@@ -34,7 +39,10 @@ public final class PathMap {
         diagram = new MapDiagram(desk, life);
         diagram.node().setMinHeight(100);
         diagram.node().setPrefHeight(150);
-        node = new StatePane<>(life, diagram.node(), model, Map.of());
+        Label legend = Labels.text(t("system.path.legend"), "key-value");
+        VBox.setMargin(legend, new Insets(0, 13, 6, 13));
+        VBox.setVgrow(diagram.node(), Priority.ALWAYS);
+        node = new StatePane<>(life, new VBox(diagram.node(), legend), model, Map.of());
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::draw));
     }
 

@@ -66,11 +66,15 @@ class MemoryLeakTest {
     @Test
     void noScreenThatWasLeftIsReachable() throws Exception {
         Set<Class<?>> withPayload = new HashSet<>();
+        Set<Class<?>> withMap = new HashSet<>();
         for (int round = 0; round < TestRun.repetitions(2, 50); round++) {
             for (Place place : places()) {
                 visit(place);
                 if (Camera.onFx(this::showsPayload)) {
                     withPayload.add(place.getClass());
+                }
+                if (console.find(".system-box") != null) {
+                    withMap.add(place.getClass());
                 }
                 if (round == 0) {
                     assertThat(Camera.onFx(() -> TextAudit.visibleNodes(page())
@@ -92,6 +96,7 @@ class MemoryLeakTest {
         console.act(() -> console.desk().navigator().go(new Place.Settings()));
 
         assertThat(awaitCollection()).as("reachable screens").isEmpty();
+        assertThat(withMap).contains(Place.Overview.class, Place.Follow.class);
         assertThat(withPayload).contains(Place.DeadLetters.class, Place.Messages.class, Place.KeyValue.class);
     }
 

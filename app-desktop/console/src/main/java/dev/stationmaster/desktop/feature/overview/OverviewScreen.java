@@ -166,7 +166,9 @@ public final class OverviewScreen extends ModelScreen<SystemMapModel> {
         boolean isFiltered = !filter.getText().isBlank();
         MapSelection selection = MapSelection.of(map, focus, filter.getText());
         diagram.show(selection, isFiltered ? filteredLayout : unfilteredLayout);
-        summary.setText(summary(selection));
+        boolean hasDashes = selection.flows().stream()
+                .anyMatch(flow -> flow.goneSinceMillis() > 0 || flow.kind().equals(SystemMapView.DEAD_LETTER));
+        summary.setText(summary(selection) + (hasDashes ? " · " + t("system.legend") : ""));
 
         Optional<Vertex> focused = focusedVertex();
         focused.ifPresent(vertex -> head.rename(vertex.label()));
