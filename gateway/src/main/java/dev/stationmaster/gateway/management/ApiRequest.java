@@ -62,6 +62,11 @@ public final class ApiRequest<B> implements ParameterSource {
                         values.stream().map(String::valueOf).toList());
     }
 
+    /// Replaces the value of `{field}` in the audit event.
+    void auditAs(String field, String text) {
+        http.attributes().put(field, List.of(text));
+    }
+
     String user() {
         return http.caller(Caller.class).username();
     }

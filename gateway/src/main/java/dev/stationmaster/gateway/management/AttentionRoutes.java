@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.management;
 
 import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.attention.AttentionList;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.DoneView;
 
 /// Serves [AttentionEndpoints].
@@ -21,12 +22,20 @@ public final class AttentionRoutes {
             return DoneView.OK;
         });
         router.add(AttentionEndpoints.EXPECT, request -> {
-            list.expect(request.body(), request.rights());
+            list.expect(auditedMark(request), request.rights());
             return DoneView.OK;
         });
         router.add(AttentionEndpoints.REMOVE_MARK, request -> {
-            list.removeMark(request.body(), request.rights());
+            list.removeMark(auditedMark(request), request.rights());
             return DoneView.OK;
         });
+    }
+
+    private static AttentionView.Expected auditedMark(ApiRequest<AttentionView.Expected> request) {
+        AttentionView.Expected mark = request.body();
+        if (AttentionView.Expected.ANY_KIND.equals(mark.kind())) {
+            request.auditAs("kind", "all problems");
+        }
+        return mark;
     }
 }

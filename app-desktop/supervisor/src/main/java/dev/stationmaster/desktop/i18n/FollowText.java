@@ -112,20 +112,22 @@ public final class FollowText {
                         .reversed())
                 .forEach(gap -> byCause.computeIfAbsent(
                                 CAUSES.contains(gap.cause()) ? gap.cause() : "other", _ -> new ArrayList<>())
-                        .add(place(gap)));
+                        .add(place(gap, view)));
         return byCause.entrySet().stream()
                 .map(cause -> t("followid.gap." + cause.getKey(), firstOf(cause.getValue(), stationsMax)))
                 .toList();
     }
 
-    private static String place(Gap gap) {
+    private static String place(Gap gap, FollowView view) {
         String station = gap.station().isEmpty() ? t("followid.place.all") : StationName.of(gap.station());
         if (gap.partition() > 0) {
             return t("followid.place.partition", station, gap.partition());
         }
+        // Removals are read after the search, but the result is stated as of its start.
+        long asOfMillis = view.scope() == null ? Long.MAX_VALUE : view.scope().startedMillis();
         return gap.beforeMillis() == null
                 ? station
-                : t("followid.place.until", station, Figures.time(gap.beforeMillis()));
+                : t("followid.place.until", station, Figures.time(Math.min(gap.beforeMillis(), asOfMillis)));
     }
 
     private static String firstOf(List<String> items, int max) {
