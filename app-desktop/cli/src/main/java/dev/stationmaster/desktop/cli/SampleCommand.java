@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.traffic.SampleTraffic;
@@ -27,10 +28,17 @@ final class SampleCommand implements Callable<Integer> {
     @Option(names = "--remove", description = "Delete the sample's stations and their messages instead.")
     private boolean remove;
 
+    @Option(names = "--yes", description = "Confirm the deletion.")
+    private boolean yes;
+
     private final CountDownLatch ended = new CountDownLatch(1);
 
     @Override
     public Integer call() {
+        if (remove && !yes) {
+            throw ClusterException.wrongUsage("Deleting the stations " + String.join(", ", SampleTraffic.STATIONS)
+                    + " also deletes their messages. Add --yes to confirm");
+        }
         Thread traffic = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> endBySignal(traffic), "end"));
         try (ApiClient api = remote.connect();
@@ -48,7 +56,7 @@ final class SampleCommand implements Callable<Integer> {
             say(
                     "ended",
                     "Sample traffic stopped. To delete its stations, run: "
-                            + remote.shellCommand("sample", "--remove"));
+                            + remote.shellCommand("sample", "--remove", "--yes"));
         } finally {
             ended.countDown();
         }

@@ -197,6 +197,12 @@ class CommandLineTest {
     }
 
     @Test
+    void deletingTheSampleStationsNeedsConfirmation(@TempDir Path empty) {
+        assertThat(run("sample --remove --data " + empty)).isEqualTo(2);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("sample-payments", "Add --yes");
+    }
+
+    @Test
     void theVersionIsThatOfTheBuild() {
         assertThat(run("--version")).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8).strip()).matches("Stationmaster \\d+\\.\\d+\\.\\d+[^$]*");

@@ -53,7 +53,7 @@ class FirstUseTest {
                 assertThat(status.exit()).isZero();
             });
 
-            assertThat(cluster.run("sample", "--remove").exit()).isZero();
+            assertThat(cluster.run("sample", "--remove", "--yes").exit()).isZero();
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(cluster.run("station", "ls").out())
                             .contains("orders")
