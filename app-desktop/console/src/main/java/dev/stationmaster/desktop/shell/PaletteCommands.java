@@ -103,7 +103,7 @@ final class PaletteCommands {
 
     /// Goes to an address that was typed or pasted. Single words find places by their names.
     Optional<Command> address(String typed) {
-        return typed.matches(".*[/?].*") && desk.session().connected()
+        return typed.matches(".*[/?-].*") && desk.session().connected()
                 ? Place.of(typed).map(place -> to(Glyph.RIGHT, place.address(), t("palette.place"), place))
                 : Optional.empty();
     }

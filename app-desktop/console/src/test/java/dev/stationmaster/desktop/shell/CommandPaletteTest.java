@@ -151,6 +151,9 @@ class CommandPaletteTest {
     @Test
     void enterFollowsATextThatMatchesNothingElse() throws Exception {
         start(new OffscreenConsole(link, folder));
+        keyboard.runCommand("dead-letters");
+        assertThat(console.desk().navigator().place()).isEqualTo(new Place.DeadLetters(""));
+
         keyboard.runCommand(" Order-4711 ");
         assertThat(console.desk().navigator().place()).isEqualTo(new Place.Follow("Order-4711"));
 
