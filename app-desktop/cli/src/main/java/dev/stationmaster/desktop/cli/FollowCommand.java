@@ -74,7 +74,7 @@ final class FollowCommand implements Callable<Integer> {
         MessagesView.Message message = hit.message();
         out.println(Figures.dayMillis(message.storedMillis()) + "  " + StationName.of(hit.station())
                 + (message.sequence() == 0 ? "" : "  " + message.partition() + ":" + message.sequence())
-                + (message.producer().isEmpty() ? "" : "  from " + GroupLabel.of(message.producer()))
+                + (message.producer().isEmpty() ? "" : "  from " + GroupLabel.ofProducer(message.producer()))
                 + (hit.deadLetter() == null
                         ? ""
                         : "  dead letter " + hit.deadLetter().id()));

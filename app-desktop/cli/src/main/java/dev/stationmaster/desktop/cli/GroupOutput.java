@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.i18n.DispositionText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupAdvice;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.GroupWords;
 import dev.stationmaster.desktop.i18n.KeyOrderText;
 import dev.stationmaster.desktop.i18n.StationName;
@@ -100,7 +101,7 @@ final class GroupOutput {
                 GROUP_ROW.formatted("GROUP", "STATION", "MEMBERS", "LAG", "OLDEST", "TREND", "CAUGHT UP IN", "STATUS"));
         for (GroupsView.Row row : view.groups()) {
             lines.add(GROUP_ROW.formatted(
-                    StationName.inText(row.group()),
+                    GroupLabel.of(row.group()),
                     StationName.queueLabel(row.station()),
                     row.members(),
                     lag(row),

@@ -15,7 +15,11 @@ final class ReplayTargetOptions {
             description = "Publish them to this station, for all its consumer groups unless --to-group names one.")
     private @Nullable String station;
 
-    @Option(names = "--to-group", paramLabel = "NAME", description = "Deliver them to this consumer group only.")
+    @Option(
+            names = "--to-group",
+            paramLabel = "NAME",
+            converter = GroupArgument.class,
+            description = "Deliver them to this consumer group only.")
     private @Nullable String group;
 
     @Option(names = "--to-topic", paramLabel = "TOPIC", description = "Publish them to this MQTT topic.")

@@ -32,6 +32,7 @@ final class SchemaCommand extends CommandGroup {
     @Command(name = "ls", mixinStandardHelpOptions = true, description = "List schemas.")
     int list(@Mixin Remote remote) {
         try (ApiClient api = remote.connect()) {
+            QueueArgument.loadLabels(api, remote);
             JsonNode schemas = api.json(SchemaEndpoints.LIST.call());
             if (remote.json()) {
                 Output.stdout().printJson(schemas);
@@ -56,6 +57,7 @@ final class SchemaCommand extends CommandGroup {
                     @Nullable
                     Integer number) {
         try (ApiClient api = remote.connect()) {
+            QueueArgument.loadLabels(api, remote);
             JsonNode schema = api.json(SchemaEndpoints.GET.call(name));
             if (remote.json()) {
                 Output.stdout().printJson(schema);

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.SchemaChange;
@@ -26,19 +27,23 @@ final class SchemaWords {
         String form = "%-32s %-9s %8s %8s  %s%n";
         out.printf(form, "SCHEMA", "KIND", "ACTIVE", "VERSIONS", "STATIONS");
         for (SchemasView.Row row : view.schemas()) {
-            out.printf(form, row.name(), row.kind(), row.active(), row.versions(), String.join(", ", row.stations()));
+            out.printf(form, row.name(), row.kind(), row.active(), row.versions(), labels(row.stations()));
         }
     }
 
     static void print(SchemaView view, Output out) {
         out.println("Schema " + view.name() + ", " + view.kind() + ", compatibility rule: "
                 + view.rule().word() + ", stations: "
-                + (view.stations().isEmpty() ? "none" : String.join(", ", view.stations())));
+                + (view.stations().isEmpty() ? "none" : labels(view.stations())));
         for (SchemaView.Version version : view.versions()) {
             String heading = "Version " + version.number() + (version.active() ? " (active)" : "") + ", created by "
                     + version.createdBy() + " at " + TypedValues.formatTime(version.createdMillis());
             (version.change() == null ? List.of(heading) : of(heading + ": ", version.change())).forEach(out::println);
         }
+    }
+
+    private static String labels(List<String> stations) {
+        return stations.stream().map(StationName::queueLabel).collect(Collectors.joining(", "));
     }
 
     /// What was made, what is wrong, or what would change.

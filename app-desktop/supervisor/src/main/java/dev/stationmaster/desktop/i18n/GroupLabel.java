@@ -18,6 +18,8 @@ public final class GroupLabel {
     /// The group of a shared subscription: the share name, and a hash of its topic filter.
     private static final Pattern SHARE = Pattern.compile("(?!mqtt-)([a-z0-9_-]+)\\.([0-9a-f]{4})[0-9a-f]{28}");
 
+    private static final Pattern HASHED_CLIENT = Pattern.compile("(mqtt-[a-z0-9_-]*)\\.[0-9a-f]{32}");
+
     private GroupLabel() {}
 
     public static void setSessions(Map<String, String> clientIdsByGroup) {
@@ -32,6 +34,13 @@ public final class GroupLabel {
     /// @param name of a group, or of a member or producer, which a session names like its groups
     public static String of(String name) {
         return clientIdOf(name).map(clientId -> t("sessions.label", clientId)).orElseGet(() -> ofShare(name));
+    }
+
+    /// An MQTT client that only publishes has no known client ID, and is shown without the hash of its name.
+    public static String ofProducer(String name) {
+        String label = of(name);
+        Matcher client = HASHED_CLIENT.matcher(label);
+        return client.matches() ? client.group(1) : label;
     }
 
     /// The start of the hash distinguishes the filters of one share name.

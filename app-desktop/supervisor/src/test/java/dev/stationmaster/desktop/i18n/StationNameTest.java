@@ -30,6 +30,14 @@ class StationNameTest {
     }
 
     @Test
+    void anMqttProducerIsShownWithoutItsHash() {
+        GroupLabel.setSessions(Map.of("mqtt-phone-app." + HASH, "Phone App"));
+
+        assertThat(GroupLabel.ofProducer("mqtt-phone-app." + HASH)).isEqualTo("Phone App (MQTT)");
+        assertThat(GroupLabel.ofProducer("mqtt-door-bell." + HASH)).isEqualTo("mqtt-door-bell");
+    }
+
+    @Test
     void aSharedSubscriptionIsShownByItsShareName() {
         assertThat(GroupLabel.of("billing." + HASH)).isEqualTo("billing (MQTT share 9618)");
     }

@@ -96,6 +96,22 @@ class MqttSessionAdminTest {
     }
 
     @Test
+    void aSharedSubscriptionIsListedAndFoundByItsShareName() throws IOException {
+        run("station", "create", "ms-jobs");
+        connect(1, persistent("").cleanSession(true).properties(MqttTestClient.numbers()))
+                .subscribe("$share/workers/ms-jobs/#", 1);
+
+        eventually(() -> {
+            String list = run("group", "ls", "--station=ms-jobs");
+            assertThat(list).contains("workers (MQTT share ").doesNotContain("workers.");
+            int start = list.indexOf("workers");
+            String label = list.substring(start, list.indexOf(')', start) + 1);
+            assertThat(run("group", "info", label, "--station=ms-jobs")).contains("workers.");
+        });
+        run("station", "rm", "ms-jobs", "--yes");
+    }
+
+    @Test
     void deletingDisconnectsTheClientOnAnyNodeAndPublishesItsWill() throws IOException {
         MqttTestClient watcher = connect(1, persistent("").cleanSession(true).properties(MqttTestClient.numbers()));
         watcher.subscribe("ms-status/+", 1);

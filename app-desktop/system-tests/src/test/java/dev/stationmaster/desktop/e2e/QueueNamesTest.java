@@ -12,6 +12,7 @@ import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.engine.contract.QueueName;
 import dev.stationmaster.gateway.contract.ConnectionsView;
+import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.StationView;
 import java.net.URI;
 import java.time.Duration;
@@ -84,6 +85,22 @@ class QueueNamesTest {
             assertThat(link.queueNames(link.queueNames("").version()).unchanged())
                     .isTrue();
         });
+    }
+
+    @Test
+    void aSchemaListsAQueueByItsName() throws Exception {
+        String queue = "Names.Validated";
+        String station = declare(queue, Map.of());
+        link.putSchema(new SchemaRequest("names-any", "json", "{}", null, null, false));
+        cli("schema", "attach", "names-any", queue);
+
+        eventually(() -> assertThat(List.of(
+                        cli("schema", "ls").out(),
+                        cli("schema", "show", "names-any").out()))
+                .allSatisfy(text -> assertThat(text).contains(queue).doesNotContain(station)));
+
+        cli("schema", "detach", queue);
+        assertThat(cli("schema", "rm", "names-any", "--yes").exit()).isZero();
     }
 
     @Test

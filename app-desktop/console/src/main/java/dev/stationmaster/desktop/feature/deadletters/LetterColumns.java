@@ -49,7 +49,7 @@ final class LetterColumns {
         TableColumn<Row, Row> group = column(
                 "dead.group", 64, cause -> groups(cause.groups()), letter -> groups(letter.groups()), Tables.NAME);
         TableColumn<Row, Row> producer =
-                column("dead.producer", 72, _ -> "", letter -> GroupLabel.of(letter.producer()));
+                column("dead.producer", 72, _ -> "", letter -> GroupLabel.ofProducer(letter.producer()));
         TableColumn<Row, Row> size = column("dead.size", 56, _ -> "", letter -> Figures.bytes(letter.size()), "figure");
         TableColumn<Row, Row> last = column(
                 "dead.lasttime",

@@ -123,7 +123,7 @@ final class LetterInspector {
                         pair(
                                 t("dead.deliveries"),
                                 now.deliveries() == null ? Figures.UNKNOWN : String.valueOf(now.deliveries())),
-                        pair(t("dead.producer"), GroupLabel.of(now.producer())),
+                        pair(t("dead.producer"), GroupLabel.ofProducer(now.producer())),
                         pair(t("dead.size"), Figures.bytes(now.size())),
                         pair(
                                 t("dead.partition"),

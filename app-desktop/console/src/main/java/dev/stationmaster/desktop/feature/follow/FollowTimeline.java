@@ -52,7 +52,8 @@ final class FollowTimeline {
         TableColumn<Row, Row> producer = Tables.text(
                 t("messages.producer"),
                 100,
-                row -> VisibleText.line(GroupLabel.of(row.hit().message().producer())));
+                row -> VisibleText.line(
+                        GroupLabel.ofProducer(row.hit().message().producer())));
         TableColumn<Row, Row> preview =
                 Tables.text(t("messages.preview"), 160, FollowTimeline::preview, "mono", "muted", Tables.PREVIEW);
         table.getColumns()

@@ -198,7 +198,7 @@ final class JourneyStory {
     String producer() {
         return view.message().producer().isEmpty()
                 ? t("journey.producer.unknown")
-                : view.message().producer();
+                : GroupLabel.ofProducer(view.message().producer());
     }
 
     private static String how(Step step) {

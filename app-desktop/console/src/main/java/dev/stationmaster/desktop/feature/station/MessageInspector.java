@@ -264,7 +264,8 @@ final class MessageInspector {
                         Glyph.RING,
                         "accent",
                         t("messages.stored"),
-                        Figures.dayMillis(message.storedMillis()) + " · " + message.producer() + message.subject()
+                        Figures.dayMillis(message.storedMillis()) + " · " + GroupLabel.ofProducer(message.producer())
+                                + message.subject()
                                 + " · "
                                 + Figures.bytes(message.size())));
         for (Delivery group : message.delivery()) {

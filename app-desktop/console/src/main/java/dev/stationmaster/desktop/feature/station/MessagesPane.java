@@ -378,7 +378,7 @@ final class MessagesPane {
     private void columns() {
         TableColumn<Message, Message> source = isStream
                 ? Tables.text(t("messages.subject"), 100, Message::subject, "mono")
-                : Tables.text(t("messages.producer"), 78, row -> GroupLabel.of(row.producer()));
+                : Tables.text(t("messages.producer"), 78, row -> GroupLabel.ofProducer(row.producer()));
         TableColumn<Message, Message> size =
                 Tables.text(t("messages.size"), 60, row -> Figures.bytes(row.size()), "figure", "muted");
         TableColumn<Message, Message> delivery = Tables.column(t("messages.delivery"), 66, MessagesPane::delivery);
