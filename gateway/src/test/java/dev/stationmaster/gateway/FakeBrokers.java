@@ -126,6 +126,9 @@ public final class FakeBrokers implements Brokers {
     /// A stream whose leader responds to neither statistics nor consumer requests; `""` for none.
     volatile String silentStream = "";
 
+    /// By subject; other disposition queries are not served.
+    final Map<String, DispositionQuery.Reply> dispositionReplies = new HashMap<>();
+
     volatile boolean diskFull;
     /// Schema of each station that has one, by internal name.
     final Map<String, String> schemas = new ConcurrentHashMap<>();
@@ -286,6 +289,9 @@ public final class FakeBrokers implements Brokers {
         }
 
         private Object answer(String subject, JsonNode body) {
+            if (dispositionReplies.containsKey(subject)) {
+                return dispositionReplies.get(subject);
+            }
             if (subject.startsWith("$JS.API.STREAM.")) {
                 return streamCall(subject, body);
             }

@@ -3,6 +3,8 @@ package dev.stationmaster.gateway;
 import static dev.stationmaster.gateway.RunningGateway.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.engine.contract.ConsumerResult;
+import dev.stationmaster.engine.contract.DispositionQuery;
 import dev.stationmaster.gateway.contract.LetterComparison;
 import dev.stationmaster.gateway.contract.LetterComparison.Mark;
 import dev.stationmaster.gateway.contract.MendPreview;
@@ -137,6 +139,31 @@ class MendTest {
 
         assertThat(response.statusCode()).isEqualTo(status);
         assertThat(response.body()).contains(text);
+    }
+
+    /// The polled figures still have the group, but the leader no longer knows it.
+    @Test
+    void thePositionOfAGroupThatWasJustDeletedMakesNoExample() {
+        synchronized (gateway.brokers) {
+            gateway.brokers.station("stale", 1);
+            gateway.brokers.group("stale", "billing");
+            gateway.brokers.group("stale", "deleted");
+            Map<String, FakeBrokers.Durable> groups = gateway.brokers.streams.get("stale$1").durables;
+            groups.values().forEach(group -> group.recordsDispositions = true);
+            groups.get("deleted").delivered = 2;
+            gateway.brokers.dispositionReplies.put(
+                    DispositionQuery.SUBJECTS + "stale$1",
+                    new DispositionQuery.Reply(ConsumerResult.DONE, Map.of("billing", List.of("waiting", "waiting"))));
+        }
+        produce("stale", "{\"a\":1}");
+        produce("stale", "{\"a\":2}");
+        long id = letter("stale", 2, "{\"a\":2}");
+        assertThat(console("GET", "groups/stale/deleted", "").statusCode()).isEqualTo(200);
+
+        LetterComparison comparison =
+                answer(console("GET", "deadletters/" + id + "/compare", ""), LetterComparison.class);
+
+        assertThat(comparison.good()).isNull();
     }
 
     @Test

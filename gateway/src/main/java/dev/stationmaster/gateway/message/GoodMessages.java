@@ -44,7 +44,7 @@ public final class GoodMessages {
     private static final List<Predicate<Message>> PREFERENCES = List.of(
             any("acknowledged").and(message -> dispositions(message).allMatch("acknowledged"::equals)),
             any("acknowledged"),
-            any("not-recorded"));
+            GoodMessages::isSettledWithoutRecord);
 
     private final MessagesQuery messages;
     private final DeadLetterStore letters;
@@ -115,6 +115,15 @@ public final class GoodMessages {
                 .limit(GROUPS_SEARCHED_MAX)
                 .map(group -> MessageFilter.ofDispositions(group, List.of("acknowledged", "not-recorded")))
                 .collect(Collectors.joining(" or "));
+    }
+
+    /// Where the leader reports dispositions, a group without one was not asked about or has just been deleted, and
+    /// its position proves nothing.
+    private static boolean isSettledWithoutRecord(Message message) {
+        boolean isReported = message.delivery().stream().anyMatch(delivery -> delivery.disposition() != null);
+        return message.delivery().stream()
+                .filter(delivery -> !isReported || delivery.disposition() != null)
+                .anyMatch(delivery -> delivery.dispositionOrState().equals("not-recorded"));
     }
 
     private static Predicate<Message> any(String disposition) {
