@@ -99,7 +99,7 @@ class MqttSessionAdminTest {
     void aSharedSubscriptionIsListedAndFoundByItsShareName() throws IOException {
         run("station", "create", "ms-jobs");
         connect(1, persistent("").cleanSession(true).properties(MqttTestClient.numbers()))
-                .subscribe("$share/workers/ms-jobs/#", 1);
+                .subscribe("$share/workers/ms-jobs/+/urgent", 1);
 
         eventually(() -> {
             String list = run("group", "ls", "--station=ms-jobs");

@@ -36,13 +36,14 @@ class NodeRepliesTest {
             JsonNode stats = request(cluster, "$SM.API.GROUP.STATS.r1-1");
             assertThat(stats.findValuesAsString("name")).contains("billing");
             assertThat(absent(GroupStats.class, stats))
-                    .as("only what a consumer without readers, filters and a policy does not have")
+                    .as("only what a pull consumer without readers, filters and a policy does not have")
                     .containsExactly(
                             "Consumer.delaying",
                             "Consumer.delivery",
                             "Consumer.filterCount",
                             "Consumer.filters",
-                            "Stream.natsReaders");
+                            "Stream.natsReaders",
+                            "Stream.pushSubjects");
         }
     }
 
