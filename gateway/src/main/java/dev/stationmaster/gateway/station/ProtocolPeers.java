@@ -3,7 +3,6 @@ package dev.stationmaster.gateway.station;
 import dev.stationmaster.engine.contract.ClientFlows;
 import dev.stationmaster.gateway.broker.OptionalRequests;
 import dev.stationmaster.gateway.contract.ClientProtocol;
-import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationView.LiveSubscriber;
 import java.util.HashMap;
 import java.util.List;
