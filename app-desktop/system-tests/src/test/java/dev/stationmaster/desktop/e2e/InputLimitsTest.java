@@ -62,7 +62,11 @@ class InputLimitsTest {
                 Files.write(directory.resolve("large"), new byte[9_000_001]).toString();
         return Stream.of(
                 refused("message", 8_388_608, 9_000_001, cli("produce " + STATION + " --file", large)),
-                refused("headers", "64k", "70\\d{3}", cli("produce " + STATION + " m --header", "h=" + x(70_000))),
+                refused(
+                        "headers",
+                        196_608,
+                        "200\\d{3}",
+                        cli("produce " + STATION + " m --header", "h=" + x(100_000), "--header", "i=" + x(100_000))),
                 refused("station name", 128, 131, cli("station create", x(131))),
                 refused("group name", 128, 132, cli("consume " + STATION + " --wait 1 --group", x(132))),
                 refused("tag", 20, x(23), cli("station edit " + STATION + " --add-tag", x(23))),

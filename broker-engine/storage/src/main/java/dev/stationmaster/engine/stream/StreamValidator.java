@@ -138,9 +138,13 @@ final class StreamValidator {
         if (config().maxMessageSize() >= 0 && size > config().maxMessageSize()) {
             return JetStreamErrors.MESSAGE_SIZE_EXCEEDS_MAXIMUM_ALLOWED;
         }
-        return headers.length > headerBytesMax
-                ? JetStreamErrors.HEADER_SIZE_EXCEEDS_MAXIMUM_ALLOWED_OF_64K.about("got " + headers.length + " bytes")
-                : null;
+        if (headers.length <= headerBytesMax) {
+            return null;
+        }
+        String limit =
+                headerBytesMax == StreamState.NATS_HEADER_BYTES_MAX ? "" : "; a station allows " + headerBytesMax;
+        return JetStreamErrors.HEADER_SIZE_EXCEEDS_MAXIMUM_ALLOWED_OF_64K.about(
+                "got " + headers.length + " bytes" + limit);
     }
 
     /// Discard new: refuses what does not fit, unless it replaces the oldest message of its subject.
