@@ -3,6 +3,8 @@ package dev.stationmaster.desktop.shell;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.live.LiveModel;
 import java.util.List;
+import java.util.Optional;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.Region;
 
 /// What fills the middle of the window at a place. Only the screen that is seen is refreshed.
@@ -24,11 +26,20 @@ public interface Screen {
         return false;
     }
 
+    /// The field that [#find] focuses and [#escape] clears, unless they are overridden.
+    default Optional<TextInputControl> filterField() {
+        return Optional.empty();
+    }
+
     /// Focuses the filter of this screen, if it has one.
-    default void find() {}
+    default void find() {
+        filterField().ifPresent(TextInputControl::requestFocus);
+    }
 
     /// Closes or cancels the nearest thing; false when there is nothing to close.
     default boolean escape() {
-        return false;
+        Optional<TextInputControl> filled = filterField().filter(field -> field.getLength() > 0);
+        filled.ifPresent(TextInputControl::clear);
+        return filled.isPresent();
     }
 }

@@ -36,13 +36,6 @@ final class BucketControls {
         return Labels.filterField("bucket-filter", prompt, 320);
     }
 
-    /// Returns whether there was a filter to clear.
-    static boolean clear(TextField filter) {
-        boolean wasSet = !filter.getText().isEmpty();
-        filter.clear();
-        return wasSet;
-    }
-
     static StatePane.Offer noMatch(TextField filter) {
         return new StatePane.Offer(Glyph.SEARCH, t("buckets.nomatch"), "", t("stations.clear"), filter::clear);
     }

@@ -20,11 +20,13 @@ import dev.stationmaster.gateway.contract.BucketsView.Bucket;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
@@ -115,12 +117,7 @@ final class BucketsScreen extends ModelScreen<BucketsModel> {
     }
 
     @Override
-    public void find() {
-        filter.requestFocus();
-    }
-
-    @Override
-    public boolean escape() {
-        return BucketControls.clear(filter);
+    public Optional<TextInputControl> filterField() {
+        return Optional.of(filter);
     }
 }

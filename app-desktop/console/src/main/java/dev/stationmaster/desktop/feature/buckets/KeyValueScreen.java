@@ -21,6 +21,7 @@ import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.gateway.contract.KeyRevision;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -29,6 +30,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -216,12 +218,7 @@ final class KeyValueScreen implements Screen {
     }
 
     @Override
-    public void find() {
-        filter.requestFocus();
-    }
-
-    @Override
-    public boolean escape() {
-        return BucketControls.clear(filter);
+    public Optional<TextInputControl> filterField() {
+        return Optional.of(filter);
     }
 }

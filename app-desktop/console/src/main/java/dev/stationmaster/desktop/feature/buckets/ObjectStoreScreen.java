@@ -17,11 +17,13 @@ import dev.stationmaster.desktop.shell.ModelScreen;
 import dev.stationmaster.gateway.contract.ObjectsView.StoredObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
@@ -105,12 +107,7 @@ final class ObjectStoreScreen extends ModelScreen<ObjectsModel> {
     }
 
     @Override
-    public void find() {
-        filter.requestFocus();
-    }
-
-    @Override
-    public boolean escape() {
-        return BucketControls.clear(filter);
+    public Optional<TextInputControl> filterField() {
+        return Optional.of(filter);
     }
 }

@@ -19,9 +19,11 @@ import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView.Row;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -53,15 +55,8 @@ public final class ClosedConnectionsScreen extends ModelScreen<ClosedConnections
     }
 
     @Override
-    public void find() {
-        filter.requestFocus();
-    }
-
-    @Override
-    public boolean escape() {
-        boolean wasFiltered = filter.getLength() > 0;
-        filter.clear();
-        return wasFiltered;
+    public Optional<TextInputControl> filterField() {
+        return Optional.of(filter);
     }
 
     private void addColumns() {

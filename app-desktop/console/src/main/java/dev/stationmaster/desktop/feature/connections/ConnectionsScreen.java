@@ -23,6 +23,7 @@ import dev.stationmaster.gateway.contract.ConnectionsView.Order;
 import dev.stationmaster.gateway.contract.ConnectionsView.Row;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -30,6 +31,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -102,15 +104,8 @@ public final class ConnectionsScreen extends ModelScreen<ConnectionsModel> {
     }
 
     @Override
-    public void find() {
-        filter.requestFocus();
-    }
-
-    @Override
-    public boolean escape() {
-        boolean wasFiltered = filter.getLength() > 0;
-        filter.clear();
-        return wasFiltered;
+    public Optional<TextInputControl> filterField() {
+        return Optional.of(filter);
     }
 
     private Node content() {

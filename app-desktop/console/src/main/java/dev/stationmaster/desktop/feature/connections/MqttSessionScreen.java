@@ -24,6 +24,7 @@ import dev.stationmaster.engine.contract.MqttSessionInfo;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -31,6 +32,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -89,15 +91,8 @@ public final class MqttSessionScreen extends ModelScreen<MqttSessionModel> {
     }
 
     @Override
-    public void find() {
-        filter.requestFocus();
-    }
-
-    @Override
-    public boolean escape() {
-        boolean wasFiltered = filter.getLength() > 0;
-        filter.clear();
-        return wasFiltered;
+    public Optional<TextInputControl> filterField() {
+        return Optional.of(filter);
     }
 
     private void openList() {

@@ -36,6 +36,7 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -109,15 +110,8 @@ public final class OverviewScreen extends ModelScreen<SystemMapModel> {
     }
 
     @Override
-    public void find() {
-        filter.requestFocus();
-    }
-
-    @Override
-    public boolean escape() {
-        boolean wasFiltered = filter.getLength() > 0;
-        filter.clear();
-        return wasFiltered;
+    public Optional<TextInputControl> filterField() {
+        return Optional.of(filter);
     }
 
     private PageHead head() {

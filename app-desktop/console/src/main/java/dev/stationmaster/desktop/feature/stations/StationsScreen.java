@@ -21,6 +21,7 @@ import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.contract.StationsView.Row;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import javafx.beans.value.ObservableValue;
@@ -29,6 +30,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -93,15 +95,8 @@ public final class StationsScreen implements Screen {
     }
 
     @Override
-    public void find() {
-        filter.requestFocus();
-    }
-
-    @Override
-    public boolean escape() {
-        boolean filtered = !filter.getText().isEmpty();
-        filter.clear();
-        return filtered;
+    public Optional<TextInputControl> filterField() {
+        return Optional.of(filter);
     }
 
     private Button button(Lifetime life, Action action, Function<List<Row>, Deed> deed, String... styles) {

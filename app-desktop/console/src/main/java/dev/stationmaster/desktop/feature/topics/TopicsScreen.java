@@ -37,6 +37,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -95,15 +96,8 @@ public final class TopicsScreen extends ModelScreen<TopicsModel> {
     }
 
     @Override
-    public void find() {
-        filter.requestFocus();
-    }
-
-    @Override
-    public boolean escape() {
-        boolean wasFiltered = filter.getLength() > 0;
-        filter.clear();
-        return wasFiltered;
+    public Optional<TextInputControl> filterField() {
+        return Optional.of(filter);
     }
 
     private Node treeCard() {
