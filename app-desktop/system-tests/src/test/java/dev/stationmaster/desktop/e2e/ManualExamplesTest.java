@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Only the ports, the data directory and the name `orders` differ from the page, because the cluster is shared.
 /// So that speed does not matter, `consume --count` waits longer, and a query is repeated until it prints what the page
 /// shows.
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
 @NeedsPosix
 @UsesSharedClusters
 class ManualExamplesTest {
@@ -39,6 +39,9 @@ class ManualExamplesTest {
     private static final Pattern QUERY =
             Pattern.compile("stationmaster (?:group (?:ls|info)|dls ls|peek) ?[^|&;\\n]*\\n");
     private static final String END_OF_BLOCK = "--- end of block ---";
+
+    /// The long run downloads and compiles the SDKs, perhaps with empty caches.
+    private static final Duration TIMEOUT = Duration.ofMinutes(TestRun.isLong() ? 25 : 4);
 
     @TempDir
     Path directory;
@@ -70,7 +73,7 @@ class ManualExamplesTest {
             }
         }
 
-        Product.Result result = Product.run(Duration.ofMinutes(4), List.of("sh", "-ec", script.toString()));
+        Product.Result result = Product.run(TIMEOUT, List.of("sh", "-ec", script.toString()));
 
         assertThat(result.exit()).as(result.out()).isZero();
         String[] outputs = result.out().split(END_OF_BLOCK, -1);
