@@ -17,10 +17,7 @@ record PortAssignment(ClusterPorts ports, List<PortSurvey.Finding> unavailable, 
     static PortAssignment of(ClusterOptions options, int nodes, Set<ClientProtocol> wanted, PortCheck check) {
         PortBases bases = options.bases();
         if (options.portsAuto()) {
-            return new PortAssignment(
-                    PortChoice.of(check, options.data()).choose(nodes, wanted, bases, options.data()),
-                    List.of(),
-                    List.of());
+            return automatic(options, nodes, wanted, PortChoice.of(check, options.data(), bases));
         }
         SavedNetwork saved = SavedNetwork.read(options.data()).withBases(bases);
         Set<ClientProtocol> served = EnumSet.noneOf(ClientProtocol.class);
@@ -45,12 +42,13 @@ record PortAssignment(ClusterPorts ports, List<PortSurvey.Finding> unavailable, 
         return new PortAssignment(moves.ports(), unavailable, moves.notices());
     }
 
-    /// The ports of a running cluster with this number of nodes. Only internal ports of added nodes are moved.
+    static PortAssignment automatic(ClusterOptions options, int nodes, Set<ClientProtocol> wanted, PortChoice choice) {
+        return new PortAssignment(choice.choose(nodes, wanted, options.bases(), options.data()), List.of(), List.of());
+    }
+
+    /// The fixed ports of a running cluster with this number of nodes. Only internal ports of added nodes are moved.
     static ClusterPorts extend(ClusterOptions options, ClusterPorts current, int nodes, PortCheck check) {
         PortBases bases = options.bases();
-        if (options.portsAuto()) {
-            return PortChoice.of(check, options.data()).extend(current, nodes, bases);
-        }
         SavedNetwork saved = SavedNetwork.read(options.data()).withBases(bases).withPorts(current);
         return PortMoves.of(
                         ClusterPorts.fixed(nodes, current.protocols(), PortBases.NONE, saved),

@@ -1,40 +1,34 @@
 package dev.stationmaster.desktop.cluster;
 
+import static dev.stationmaster.desktop.cluster.PortBlock.LOWEST;
+
 import dev.stationmaster.gateway.contract.ClientProtocol;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
-import java.util.random.RandomGenerator;
 
 /// `--ports auto`: free ports below the ephemeral range, kept in `ports.json` and used again while they are free.
 final class PortChoice {
-    static final int LOWEST = 10_000;
-    private static final int EPHEMERAL_DEFAULT = 32_768;
-
     private final PortCheck check;
-    private final int highest = ephemeralStart() - 1;
-
-    /// All ports follow this one. Two clusters that start together cannot see each other's choice, and two ranges
-    /// overlap far less often than two sets of scattered ports.
+    private final int highest = PortBlock.endExclusive() - 1;
     private final int start;
 
-    PortChoice(PortCheck check, RandomGenerator random) {
+    /// @param start new ports are the first free ones from here on
+    PortChoice(PortCheck check, int start) {
         this.check = check;
-        this.start = random.nextInt(LOWEST, highest + 1);
+        this.start = start;
     }
 
-    /// The same ports for the same folder while they are free, so that those of a survey are those of the start.
-    static PortChoice of(PortCheck check, DataDirectory data) {
-        return new PortChoice(
-                check,
-                new SplittableRandom(data.root().toAbsolutePath().toString().hashCode()));
+    /// The choice that a start would make now, without reserving its [PortBlock].
+    static PortChoice of(PortCheck check, DataDirectory data, PortBases bases) {
+        int block = PortBlock.candidates(data, bases).stream()
+                .filter(check::isFree)
+                .findFirst()
+                .orElse(LOWEST);
+        return new PortChoice(check, block + 1);
     }
 
     /// Ports as they were remembered.
@@ -88,15 +82,5 @@ final class PortChoice {
         }
         throw new ClusterException(
                 "SM-PORT-TAKEN", ClusterException.PORT_TAKEN, "no free port between " + LOWEST + " and " + highest);
-    }
-
-    static int ephemeralStart() {
-        try {
-            String range = Files.readString(Path.of("/proc/sys/net/ipv4/ip_local_port_range"));
-            int start = Integer.parseInt(range.strip().split("\\s+")[0]);
-            return start > LOWEST + 1_000 ? Math.min(start, EPHEMERAL_DEFAULT) : EPHEMERAL_DEFAULT;
-        } catch (IOException | NumberFormatException unknown) {
-            return EPHEMERAL_DEFAULT;
-        }
     }
 }

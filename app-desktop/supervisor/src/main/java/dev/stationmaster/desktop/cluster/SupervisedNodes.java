@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -15,6 +16,7 @@ final class SupervisedNodes {
 
     private final ClusterOptions options;
     private final Programs programs;
+    private final Optional<PortChoice> automaticPorts;
     private final NodeDisks disks;
     private final Releases releases;
     private final Function<Supervised.Program, Supervised> supervise;
@@ -25,11 +27,13 @@ final class SupervisedNodes {
             ClusterOptions options,
             Programs programs,
             ClusterPlan plan,
+            Optional<PortChoice> automaticPorts,
             NodeDisks disks,
             Releases releases,
             Function<Supervised.Program, Supervised> supervise) {
         this.options = options;
         this.programs = programs;
+        this.automaticPorts = automaticPorts;
         this.disks = disks;
         this.releases = releases;
         this.supervise = supervise;
@@ -61,7 +65,9 @@ final class SupervisedNodes {
     ClusterPorts portsFor(int nodes) {
         ClusterPlan plan = plan();
         PortCheck check = new PortCheck(options.host());
-        ClusterPorts ports = PortAssignment.extend(options, plan.ports(), nodes, check);
+        ClusterPorts ports = automaticPorts
+                .map(choice -> choice.extend(plan.ports(), nodes, options.bases()))
+                .orElseGet(() -> PortAssignment.extend(options, plan.ports(), nodes, check));
         ClusterPorts.names(nodes, ports.protocols()).stream()
                 .filter(name -> name.node() > plan.nodes().size())
                 .forEach(name -> check.require(ports, name));

@@ -55,6 +55,7 @@ public final class Supervisor {
 
     private volatile @Nullable DataLock lock;
     private volatile @Nullable ControlSocket socket;
+    private volatile @Nullable PortBlock portBlock;
 
     public Supervisor(ClusterOptions options, Programs programs) {
         this(options, programs, Installation.ofThisProcess());
@@ -121,6 +122,7 @@ public final class Supervisor {
                 made.releases().close();
             }
             training.awaitExit();
+            Optional.ofNullable(portBlock).ifPresent(PortBlock::close);
             ControlSocket control = socket;
             if (control != null) {
                 options.data().supervisorFile().toFile().delete();
@@ -189,7 +191,8 @@ public final class Supervisor {
         }
         NodeDisks disks = new NodeDisks(data, identity, secrets);
         markFormed(disks);
-        PortAssignment assignment = assignPorts(identity.nodes(), protocols, check);
+        Optional<PortChoice> automaticPorts = reservePorts(check);
+        PortAssignment assignment = assignPorts(identity.nodes(), protocols, automaticPorts, check);
         warnings.addAll(assignment.moves());
         ClusterPorts ports = assignment.ports();
         Database database = secrets.externalDatabase()
@@ -211,7 +214,8 @@ public final class Supervisor {
         socket = control;
         writeSupervisorFile(control.path());
         Releases releases = new Releases(installation, data.keptReleases(), plan.nodes());
-        SupervisedNodes nodes = new SupervisedNodes(options, programs, plan, disks, releases, this::supervised);
+        SupervisedNodes nodes =
+                new SupervisedNodes(options, programs, plan, automaticPorts, disks, releases, this::supervised);
         NodeProcesses nodeProcesses = new NodeProcesses(nodes, loop, processControl);
         return new ManagedCluster(
                 nodes,
@@ -231,8 +235,21 @@ public final class Supervisor {
         }
     }
 
-    private PortAssignment assignPorts(int nodes, ProtocolSettings protocols, PortCheck check) {
-        PortAssignment assignment = PortAssignment.of(options, nodes, protocols.wanted(), check);
+    /// Empty without `--ports auto`.
+    private Optional<PortChoice> reservePorts(PortCheck check) {
+        if (!options.portsAuto()) {
+            return Optional.empty();
+        }
+        PortBlock block = PortBlock.reserve(options.data(), options.bases());
+        portBlock = block;
+        return Optional.of(new PortChoice(check, block.firstUsable()));
+    }
+
+    private PortAssignment assignPorts(
+            int nodes, ProtocolSettings protocols, Optional<PortChoice> automaticPorts, PortCheck check) {
+        PortAssignment assignment = automaticPorts
+                .map(choice -> PortAssignment.automatic(options, nodes, protocols.wanted(), choice))
+                .orElseGet(() -> PortAssignment.of(options, nodes, protocols.wanted(), check));
         check.require(assignment.ports(), nodes);
         if (options.portsAuto()) {
             JsonFile.write(

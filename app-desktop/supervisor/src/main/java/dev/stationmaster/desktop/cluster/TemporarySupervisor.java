@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -76,9 +75,8 @@ public final class TemporarySupervisor {
 
     private void supervise(Consumer<StartedCluster> onReady, Consumer<String> notice) throws InterruptedException {
         Runnable endCapture = new SupervisorLog(options).captureStandardError();
-        try (PortBlock block = PortBlock.reserve(new SplittableRandom())) {
+        try {
             options.data().create();
-            JsonFile.write(options.data().portsFile(), block.ports());
             Thread.ofPlatform().daemon().name("input").start(this::readInput);
             Thread start = Thread.ofPlatform().daemon().name("start").start(() -> start(onReady, notice));
             try {

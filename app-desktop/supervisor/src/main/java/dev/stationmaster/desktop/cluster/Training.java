@@ -8,11 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,17 +59,16 @@ final class Training {
     private void writeDatabaseTemplate(Path file) {
         DataDirectory data = TemporaryDirectory.choose(System.getenv());
         TemporaryDirectory temporary = TemporaryDirectory.create(data);
-        try (PortBlock block = PortBlock.reserve(new SplittableRandom())) {
+        try (PortBlock block = PortBlock.reserve(data, PortBases.NONE)) {
             data.create();
             Path programs = Files.isDirectory(data.postgresPrograms())
                     ? data.postgresPrograms()
                     : classPath.getFirst().resolveSibling("postgres-unpacked");
-            int port = Collections.min(block.ports().ports().values());
             EmbeddedDatabase.writeTemplate(
                     new EmbeddedDatabase.Config(
                             data.postgres(),
                             programs,
-                            port,
+                            block.firstUsable(),
                             TemporaryCluster.randomPassword(),
                             data.log(Database.NAME),
                             true),

@@ -102,7 +102,8 @@ class NetworkChangeTest {
     @Test
     void thePortsOfPortsAutoAreKept() throws InterruptedException {
         LastStart.write(ClusterOptions.builder(data).portsAuto(true).build(), "", "");
-        ClusterPorts chosen = PortChoice.of(ClusterFixture.taken(), data).choose(3, Set.of(), PortBases.NONE, data);
+        ClusterPorts chosen =
+                PortChoice.of(ClusterFixture.taken(), data, PortBases.NONE).choose(3, Set.of(), PortBases.NONE, data);
         JsonFile.write(data.portsFile(), new PortChoice.Kept(chosen.byName()));
 
         change().apply(change().current(), "");

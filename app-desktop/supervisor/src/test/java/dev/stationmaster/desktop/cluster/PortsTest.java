@@ -4,20 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.testing.TestPorts;
-import dev.stationmaster.testing.TestRun;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -122,8 +124,44 @@ class PortsTest {
     @Test
     void aSurveyTellsThePortsOfTheNextStart() {
         DataDirectory data = new DataDirectory(directory);
-        assertThat(PortChoice.of(ALL_FREE, data).choose(3, Set.of(), PortBases.NONE, data))
-                .isEqualTo(PortChoice.of(ALL_FREE, data).choose(3, Set.of(), PortBases.NONE, data));
+        assertThat(PortChoice.of(ALL_FREE, data, PortBases.NONE).choose(3, Set.of(), PortBases.NONE, data))
+                .isEqualTo(PortChoice.of(ALL_FREE, data, PortBases.NONE).choose(3, Set.of(), PortBases.NONE, data));
+    }
+
+    @Test
+    void clustersThatPreferTheSameBlockGetDifferentOnes() {
+        DataDirectory data = new DataDirectory(directory);
+        try (PortBlock first = PortBlock.reserve(data, PortBases.NONE);
+                PortBlock second = PortBlock.reserve(data, PortBases.NONE)) {
+            assertThat(allPorts(first, data)).doesNotContainAnyElementsOf(allPorts(second, data));
+        }
+    }
+
+    private static Collection<Integer> allPorts(PortBlock block, DataDirectory data) {
+        return new PortChoice(ALL_FREE, block.firstUsable())
+                .choose(5, Set.of(ClientProtocol.values()), PortBases.NONE, data)
+                .byName()
+                .values();
+    }
+
+    @Test
+    void aReservationPrefersTheSavedBlockAndTakesNoPortOfItsOwnCluster() {
+        DataDirectory data = new DataDirectory(directory);
+        data.create();
+        JsonFile.write(
+                data.portsFile(), new PortChoice.Kept(Map.of("client-1", 10_149, "rest", 10_150, "api", 10_151)));
+
+        assertThat(PortBlock.candidates(data, PortBases.parse("mqtt=10290")))
+                .startsWith(10_100)
+                .doesNotContain(10_150, 10_300);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theEphemeralRangeIsReadWhole() throws IOException {
+        try (ServerSocket ephemeral = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(PortBlock.ephemeralStart()).isBetween(1024, ephemeral.getLocalPort());
+        }
     }
 
     @Test
@@ -135,11 +173,11 @@ class PortsTest {
     void chosenPortsAreDistinctLowAndRemembered() {
         DataDirectory data = new DataDirectory(directory);
         data.create();
-        PortChoice choice = new PortChoice(ALL_FREE, new SplittableRandom(TestRun.seed()));
+        PortChoice choice = new PortChoice(ALL_FREE, PortBlock.endExclusive() - 5);
         ClusterPorts first = choice.choose(5, Set.of(), PortBases.parse("rest=4999"), data);
         assertThat(new HashSet<>(first.byName().values()))
                 .hasSize(first.byName().size())
-                .allMatch(port -> port < 32_768);
+                .allMatch(port -> port < 30_000);
         assertThat(first.of(PortKey.REST)).isEqualTo(4999);
         // One range, or two where it wraps around.
         assertThat(first.byName().values())
@@ -150,7 +188,7 @@ class PortsTest {
                 .isEqualTo(first);
 
         int taken = first.of(PortKey.CLIENT, 1);
-        ClusterPorts second = new PortChoice(ClusterFixture.taken(taken), new SplittableRandom(TestRun.seed()))
+        ClusterPorts second = PortChoice.of(ClusterFixture.taken(taken), data, PortBases.NONE)
                 .choose(5, Set.of(), PortBases.parse("rest=4999"), data);
         assertThat(first.byName().entrySet())
                 .filteredOn(port -> !port.getValue().equals(second.byName().get(port.getKey())))

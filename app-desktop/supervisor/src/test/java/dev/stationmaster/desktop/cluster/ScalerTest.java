@@ -196,6 +196,7 @@ class ScalerTest implements Scaler.NodeControl {
                 options,
                 ClusterFixture.PROGRAMS,
                 plan,
+                Optional.of(PortChoice.of(new PortCheck(options.host()), data(), options.bases())),
                 new NodeDisks(data(), identity, secrets),
                 releases,
                 program -> new Supervised(program, loop, new Processes(data()), () -> false));

@@ -358,6 +358,21 @@ class SupervisorTest {
     }
 
     @Test
+    void anotherClusterDoesNotChooseThePortsOfAStoppedNode() throws IOException {
+        Files.delete(data().portsFile());
+        start(1);
+        var own = PortChoice.saved(data()).values();
+        running().node("node-stop", 1);
+
+        // Without saved ports, the same path stands for a new cluster that prefers the same range.
+        Files.delete(data().portsFile());
+        assertThat(PortSurvey.of(ClusterFixture.options(data().root(), Optional.of(1))))
+                .extracting(PortSurvey.Finding::port)
+                .isNotEmpty()
+                .doesNotContainAnyElementsOf(own);
+    }
+
+    @Test
     void chosenPortsAreKeptWhileFreeAndReplacedWhenTaken() throws IOException {
         Files.delete(data().portsFile());
         StartedCluster first = start(1);

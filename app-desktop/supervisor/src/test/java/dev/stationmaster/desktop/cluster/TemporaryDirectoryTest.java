@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -93,16 +92,6 @@ class TemporaryDirectoryTest {
         removeAbandoned();
 
         assertThat(Files.exists(foreign)).isEqualTo(isForeign);
-    }
-
-    @Test
-    void clustersThatChooseTheSamePortsGetDifferentOnes() {
-        try (PortBlock first = PortBlock.reserve(new SplittableRandom(1));
-                PortBlock second = PortBlock.reserve(new SplittableRandom(1))) {
-            assertThat(first.ports().ports().values())
-                    .doesNotHaveDuplicates()
-                    .doesNotContainAnyElementsOf(second.ports().ports().values());
-        }
     }
 
     private DataDirectory choose() {

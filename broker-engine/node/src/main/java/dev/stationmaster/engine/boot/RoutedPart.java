@@ -29,9 +29,10 @@ final class RoutedPart implements RouteCluster.Listener {
     private static final Duration LINK_WAIT_MAX = Duration.ofSeconds(1);
 
     /// Below the ports that the system gives to connections, so that one that is kept is free at the next start too.
-    private static final int RAFT_PORT_LEAST = 20_000;
+    /// Above those of `up --ports auto`, where a free port may belong to a stopped node.
+    private static final int RAFT_PORT_LEAST = 30_000;
 
-    private static final int RAFT_PORT_MOST = 32_000;
+    private static final int RAFT_PORT_MOST = 32_768;
 
     /// Opens the streams of a member.
     interface Opener {
