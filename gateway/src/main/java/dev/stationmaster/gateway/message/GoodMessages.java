@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.contract.LetterComparison;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
+import dev.stationmaster.gateway.watch.GroupFigures;
 import dev.stationmaster.gateway.watch.StationFigures;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
@@ -30,6 +31,7 @@ public final class GoodMessages {
     private static final int DEAD_MAX = 10_000;
     private static final int ATTEMPTS_MAX = 3;
 
+    private static final List<String> PROCESSED = List.of("acknowledged", "not-recorded");
     private static final Set<String> FAILURES = Set.of(
             "dead",
             "dead-lettered",
@@ -54,8 +56,9 @@ public final class GoodMessages {
         this.letters = letters;
     }
 
-    /// Whole, newest first. Those that all groups have acknowledged come first, then those that any group has. For a
-    /// schema violation, any stored message will do, because it has passed the schema.
+    /// Whole, newest first. While a group that failed exists, only messages that it has processed qualify: the
+    /// other groups may tolerate the defect. Those that all groups have acknowledged are preferred. For a schema
+    /// violation, any stored message will do, because it has passed the schema.
     public List<LetterComparison.Good> of(DeadLetter failed) throws InterruptedException {
         String station = failed.station();
         Set<MessagePlace> dead = letters.list(DeadLetterStore.Filter.ofStation(station, DEAD_MAX, 0)).stream()
@@ -63,6 +66,11 @@ public final class GoodMessages {
                 .collect(Collectors.toSet());
         boolean isSchemaViolation = failed.kind() == DeadLetter.Kind.SCHEMA;
         Optional<StationFigures> figures = isSchemaViolation ? Optional.empty() : messages.figuresWithGroups(station);
+        Set<String> failedGroups = figures.stream()
+                .flatMap(known -> known.groups().stream())
+                .map(GroupFigures::name)
+                .filter(failed.groups()::contains)
+                .collect(Collectors.toSet());
         List<Message> candidates = new ArrayList<>();
         String from = "newest";
         String where = "";
@@ -73,9 +81,10 @@ public final class GoodMessages {
             view.messages().stream()
                     .filter(message -> !dead.contains(new MessagePlace(message.partition(), message.sequence())))
                     .filter(message -> dispositions(message).noneMatch(FAILURES::contains))
+                    .filter(message -> failedGroups.isEmpty() || isProcessedByAny(failedGroups, message))
                     .forEach(candidates::add);
             from = view.next();
-            where = where.isEmpty() ? processedByAnyGroup(view) : where;
+            where = where.isEmpty() ? processedByAnyGroup(view, failedGroups) : where;
         }
         boolean isAnyStoredGood = isSchemaViolation
                 || figures.filter(known -> known.groups().isEmpty()).isPresent();
@@ -105,15 +114,24 @@ public final class GoodMessages {
                 "Timed out reading what became of the messages of station " + station + "; try again");
     }
 
+    private static boolean isProcessedByAny(Set<String> groups, Message message) {
+        return message.delivery().stream()
+                .anyMatch(delivery ->
+                        groups.contains(delivery.group()) && PROCESSED.contains(delivery.dispositionOrState()));
+    }
+
     /// A search passes a long backlog much faster than pages do. Empty if no group records dispositions.
-    private static String processedByAnyGroup(MessagesView page) {
+    ///
+    /// @param groups empty for all
+    private static String processedByAnyGroup(MessagesView page, Set<String> groups) {
         return page.messages().stream()
                 .flatMap(message -> message.delivery().stream())
                 .filter(delivery -> delivery.disposition() != null)
                 .map(MessagesView.Delivery::group)
+                .filter(group -> groups.isEmpty() || groups.contains(group))
                 .distinct()
                 .limit(GROUPS_SEARCHED_MAX)
-                .map(group -> MessageFilter.ofDispositions(group, List.of("acknowledged", "not-recorded")))
+                .map(group -> MessageFilter.ofDispositions(group, PROCESSED))
                 .collect(Collectors.joining(" or "));
     }
 

@@ -94,6 +94,9 @@ class DispositionsTest {
         run("consume disposed-fixed --group billing --count 1 --wait 2m --reject invalid");
         run("produce disposed-fixed order --count 150");
         run("group reset billing --station disposed-fixed --newest");
+        // That another group accepts the skipped messages does not make them examples for billing.
+        run("consume disposed-fixed --group shipping --count 152 --wait 2m");
+        await().until(() -> link.group("disposed-fixed", "shipping").ledger().acknowledged() == 152);
         awaitDispositions("disposed-fixed", "billing", "acknowledged", "dead", "skipped");
         long id = link.deadLetters("disposed-fixed").deadLetters().getFirst().id();
 
