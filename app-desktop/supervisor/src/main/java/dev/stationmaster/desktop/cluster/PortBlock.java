@@ -32,11 +32,13 @@ final class PortBlock implements AutoCloseable {
     }
 
     /// @throws ClusterException if all blocks are reserved
-    static PortBlock reserve(DataDirectory data, PortBases bases) {
-        String reason = "";
+    static PortBlock reserve(PortCheck check, DataDirectory data, PortBases bases) {
+        String reason = "all blocks are in use";
         for (int port : candidates(data, bases)) {
             try {
-                return new PortBlock(new ServerSocket(port, 1, InetAddress.ofLiteral(ClusterOptions.LOOPBACK)));
+                if (check.isFree(port)) {
+                    return new PortBlock(new ServerSocket(port, 1, InetAddress.ofLiteral(ClusterOptions.LOOPBACK)));
+                }
             } catch (IOException taken) {
                 reason = String.valueOf(taken.getMessage());
             }
@@ -66,9 +68,12 @@ final class PortBlock implements AutoCloseable {
     }
 
     private static long countInBlock(int first, Collection<Integer> ports) {
-        return ports.stream()
-                .filter(port -> port > first && port < first + SIZE)
-                .count();
+        return ports.stream().filter(port -> firstOf(port) == first).count();
+    }
+
+    /// The port that reserves the block of `port`.
+    static int firstOf(int port) {
+        return port - port % SIZE;
     }
 
     /// Blocks end below the ports of outgoing connections, unless that would leave too few.

@@ -42,7 +42,7 @@ final class PortChoice {
 
     /// @param bases ports that were given all the same; these are not chosen
     ClusterPorts choose(int nodes, Set<ClientProtocol> protocols, PortBases bases, DataDirectory data) {
-        Map<String, Integer> kept = saved(data);
+        Map<String, Integer> kept = withoutLostBlock(saved(data));
         Set<Integer> used = new LinkedHashSet<>();
         Map<String, Integer> ports = new LinkedHashMap<>();
         for (ClusterPorts.Name name : ClusterPorts.names(nodes, protocols)) {
@@ -57,6 +57,23 @@ final class PortChoice {
             ports.put(name.toString(), port);
         }
         return new ClusterPorts(ports);
+    }
+
+    /// Another cluster may have reserved this one's block while it was stopped. Ports that were saved without a block
+    /// rarely begin where one does, and are kept.
+    private Map<String, Integer> withoutLostBlock(Map<String, Integer> saved) {
+        Map<String, Integer> kept = new LinkedHashMap<>(saved);
+        for (int port : saved.values()) {
+            int block = PortBlock.firstOf(port);
+            if (port >= LOWEST
+                    && port == block + 1
+                    && port != start
+                    && !saved.containsValue(block)
+                    && !check.isFree(block)) {
+                kept.values().removeIf(other -> PortBlock.firstOf(other) == block);
+            }
+        }
+        return kept;
     }
 
     /// The ports of a running cluster with this number of nodes. Only those of added nodes are chosen.

@@ -240,7 +240,7 @@ public final class Supervisor {
         if (!options.portsAuto()) {
             return Optional.empty();
         }
-        PortBlock block = PortBlock.reserve(options.data(), options.bases());
+        PortBlock block = PortBlock.reserve(check, options.data(), options.bases());
         portBlock = block;
         return Optional.of(new PortChoice(check, block.firstUsable()));
     }

@@ -59,7 +59,7 @@ final class Training {
     private void writeDatabaseTemplate(Path file) {
         DataDirectory data = TemporaryDirectory.choose(System.getenv());
         TemporaryDirectory temporary = TemporaryDirectory.create(data);
-        try (PortBlock block = PortBlock.reserve(data, PortBases.NONE)) {
+        try (PortBlock block = PortBlock.reserve(new PortCheck(ClusterOptions.LOOPBACK), data, PortBases.NONE)) {
             data.create();
             Path programs = Files.isDirectory(data.postgresPrograms())
                     ? data.postgresPrograms()

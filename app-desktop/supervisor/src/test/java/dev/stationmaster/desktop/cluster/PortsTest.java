@@ -131,8 +131,8 @@ class PortsTest {
     @Test
     void clustersThatPreferTheSameBlockGetDifferentOnes() {
         DataDirectory data = new DataDirectory(directory);
-        try (PortBlock first = PortBlock.reserve(data, PortBases.NONE);
-                PortBlock second = PortBlock.reserve(data, PortBases.NONE)) {
+        try (PortBlock first = PortBlock.reserve(ALL_FREE, data, PortBases.NONE);
+                PortBlock second = PortBlock.reserve(ALL_FREE, data, PortBases.NONE)) {
             assertThat(allPorts(first, data)).doesNotContainAnyElementsOf(allPorts(second, data));
         }
     }
@@ -154,6 +154,26 @@ class PortsTest {
         assertThat(PortBlock.candidates(data, PortBases.parse("mqtt=10290")))
                 .startsWith(10_100)
                 .doesNotContain(10_150, 10_300);
+    }
+
+    @Test
+    void savedPortsAreGivenUpOnlyIfTheirBlockWasReservedByAnotherCluster() {
+        DataDirectory data = new DataDirectory(directory);
+        data.create();
+        PortCheck reserved = ClusterFixture.taken(10_100);
+
+        JsonFile.write(data.portsFile(), new PortChoice.Kept(Map.of("client-1", 10_101)));
+        assertThat(clientPort(new PortChoice(reserved, 10_101), data)).isEqualTo(10_101);
+        assertThat(clientPort(new PortChoice(reserved, 10_201), data)).isEqualTo(10_201);
+
+        JsonFile.write(data.portsFile(), new PortChoice.Kept(Map.of("client-1", 10_117)));
+        assertThat(clientPort(new PortChoice(reserved, 10_201), data))
+                .as("saved without a block")
+                .isEqualTo(10_117);
+    }
+
+    private static int clientPort(PortChoice choice, DataDirectory data) {
+        return choice.choose(1, Set.of(), PortBases.NONE, data).of(PortKey.CLIENT);
     }
 
     @Test

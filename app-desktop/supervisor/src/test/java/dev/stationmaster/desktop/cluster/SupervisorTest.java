@@ -378,7 +378,7 @@ class SupervisorTest {
         StartedCluster first = start(1);
         supervisors.getFirst().stop();
         int rest = port(first.rest());
-        assertThat(rest).isBetween(10_000, 32_767);
+        assertThat(rest).isBetween(10_000, 29_999);
         try (ServerSocket taken = new ServerSocket(rest, 1, InetAddress.getByName("127.0.0.1"))) {
             StartedCluster second = start(1);
             assertThat(second.rest()).isNotEqualTo(first.rest());
