@@ -223,7 +223,7 @@ final class ComparedDevice implements AutoCloseable {
     void acknowledgeOlderMessages() throws IOException {
         if (isOnline() && isPersistent()) {
             readReference();
-            if (!expected.missing().stream().allMatch(walk::isInStation)) {
+            if (client.awaitsRelease() || !expected.missing().stream().allMatch(walk::isInStation)) {
                 compare();
             }
         }

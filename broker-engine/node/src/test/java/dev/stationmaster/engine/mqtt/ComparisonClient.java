@@ -119,6 +119,11 @@ final class ComparisonClient implements AutoCloseable {
                 .build());
     }
 
+    /// Whether the acknowledgement of a received message of QoS 2 is incomplete.
+    boolean awaitsRelease() {
+        return !unreleased.isEmpty();
+    }
+
     /// Reads until the condition holds and the broker has handled every acknowledgement.
     void readUntil(BooleanSupplier isComplete) throws IOException {
         long before;

@@ -13,6 +13,7 @@ import io.nats.client.JetStreamOptions;
 import io.nats.client.Message;
 import io.nats.client.Nats;
 import io.nats.client.Options;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -20,6 +21,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -28,6 +31,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Our side of the comparison with Mosquitto: nodes in processes, whose stations come and go and whose leaders can be
@@ -42,11 +46,13 @@ final class ComparisonCluster implements AutoCloseable {
     private final ProtocolProcesses processes;
     private final AtomicInteger kills = new AtomicInteger();
     private final boolean hasFaults;
+    private final Path data;
     private Connection nats;
 
     ComparisonCluster(Path folder, int size, List<String> users, boolean hasFaults) throws Exception {
         this.hasFaults = hasFaults;
-        processes = new ProtocolProcesses(Files.createDirectories(folder.resolve("data")), folder, size, users);
+        data = Files.createDirectories(folder.resolve("data"));
+        processes = new ProtocolProcesses(data, folder, size, users);
     }
 
     void start() throws Exception {
@@ -86,6 +92,18 @@ final class ComparisonCluster implements AutoCloseable {
     /// Whether leaders are killed in this run, so that requests and connections may fail.
     boolean hasFaults() {
         return hasFaults;
+    }
+
+    /// Whether a Raft group has had an election since then, as when leaderships are balanced after a minute. Ratis
+    /// writes a group's `raft-meta` only for a new term or vote.
+    boolean hasElectionSince(Instant time) {
+        return size() > 1
+                && IntStream.rangeClosed(1, size())
+                        .mapToObj(node -> data.resolve("node-" + node + "/raft/groups")
+                                .toFile()
+                                .listFiles())
+                        .flatMap(Arrays::stream)
+                        .anyMatch(group -> new File(group, "current/raft-meta").lastModified() >= time.toEpochMilli());
     }
 
     int kills() {

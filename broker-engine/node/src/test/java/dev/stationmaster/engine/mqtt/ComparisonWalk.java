@@ -4,6 +4,7 @@ import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.mqtt.ComparedDevice.Session;
 import dev.stationmaster.engine.mqtt.ExpectedMessages.Message;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ final class ComparisonWalk {
     private static final List<String> LEAVES = List.of("a", "b", "a/b", "");
     private static final List<String> FILTER_LEAVES = List.of("a", "b", "+", "#", "#", "a/#", "+/b");
 
+    private final Instant started = Instant.now();
     private final long seed;
     private final Random random;
     private final int mosquittoPort;
@@ -251,9 +253,9 @@ final class ComparisonWalk {
         return message.retain() && deletedRetained.contains(message.text());
     }
 
-    /// With faults: a delivery of QoS 1, and a message that its publisher had to send again.
+    /// After a leader change: a delivery of QoS 1, and a message that its publisher had to send again.
     boolean mayRepeat(Message message) {
-        return cluster.hasFaults()
+        return (cluster.hasFaults() || cluster.hasElectionSince(started))
                 && (message.qos() == 1
                         || (!message.retain() && publishedAgain.contains(List.of(message.topic(), message.text()))));
     }

@@ -53,7 +53,7 @@ class MosquittoComparisonTest {
         compare(1, SEEDS, false);
     }
 
-    /// Without kills, no duplicate and no closed connection is allowed.
+    /// Without kills, no closed connection is allowed, and a duplicate only across a leader change.
     @Test
     void threeNodes() throws Exception {
         compare(3, Math.ceilDiv(SEEDS, 10), false);
