@@ -120,6 +120,7 @@ final class Following {
         list.messages().forEach(message -> known.add(MessagesModel.Key.of(message)));
         long fresh = answer.messages().stream()
                 .filter(message -> !known.contains(MessagesModel.Key.of(message)))
+                .filter(message -> answer.searched() != null || isStoredSinceLastResponse(message, answer))
                 .count();
         long came = hasBegun() ? Math.max(fresh, came(answer, fresh)) : 0;
         long millis = Math.max(1, clock.millis() - answeredMillis);
@@ -137,6 +138,12 @@ final class Following {
         return hasRecovered && !isStill
                 ? answer
                 : merged(list, answer).alsoMissing(list.missing()).alsoMissing(answer.missing());
+    }
+
+    /// A late refresh has room for more rows, and fills it with older messages. A recreated station starts over.
+    private boolean isStoredSinceLastResponse(Message message, MessagesView response) {
+        long before = ends.getOrDefault(message.partition(), 0L);
+        return message.sequence() > before || response.ends().getOrDefault(message.partition(), before) < before;
     }
 
     /// Where time ran out, but not where there are too many matches to show.

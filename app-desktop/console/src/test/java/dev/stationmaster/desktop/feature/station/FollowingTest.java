@@ -47,6 +47,16 @@ class FollowingTest {
     }
 
     @Test
+    void olderMessagesThatALateRefreshLoadsAreNotCountedAsNew() {
+        second(500);
+        model.pause();
+        station.store(0);
+        second(4);
+
+        assertThat(model.pace()).isEqualTo(new Pace(2, 1, 4, 0));
+    }
+
+    @Test
     void theOldestRowsLeave() {
         for (int i = 0; i < 60; i++) {
             second(200);
