@@ -2,7 +2,7 @@
 import { html, nothing } from './lit-html.js';
 import { groupAddress, stationAddress } from './addresses.js';
 import { ROOT, now, part, post } from './api.js';
-import { groupLabel } from './mqtt.js';
+import { clientLabel, groupLabel, withMemberLabel } from './mqtt.js';
 import { attempt, mark, shownName, tell } from './parts.js';
 import { t } from './texts.js';
 
@@ -13,6 +13,8 @@ import { t } from './texts.js';
  * @property {string} text
  * @property {string} station
  * @property {string} group
+ * @property {string} client
+ * @property {object | null} diagnosis
  * @property {string[]} stations
  * @property {boolean} dismissible
  * @property {{vhost: string, name: string} | null} [exchange]
@@ -41,12 +43,13 @@ function markRow(expected) {
     await post('attention/expected/remove', expected);
     tell(t.attention.unmarked);
   };
-  return row('info', ['', t.attention.mark(expected)], '', [[t.attention.unmark, remove]]);
+  return row('info', ['', t.attention.mark({ ...expected, subject: groupLabel(expected.subject) })], '', [[t.attention.unmark, remove]]);
 }
 
 /** @param {Item} item */
 function itemRow(item) {
-  const named = { ...item, group: groupLabel(item.group), station: shownName(item.station), stations: item.stations.map(shownName) };
+  const named = { ...item, client: clientLabel(item.client), group: groupLabel(item.group),
+    diagnosis: withMemberLabel(item.diagnosis), station: shownName(item.station), stations: item.stations.map(shownName) };
   const selected = { kind: item.kind, station: item.station, subject: item.details.subject };
   /** @type {(label: string, path: string, done: string) => Action} */
   const action = (label, path, done) => [label, async () => {

@@ -119,6 +119,8 @@ export const de = {
     nobody: 'keine Mitglieder',
     behindBy: time => `${time} zurück`,
     noProducers: 'keine Producer',
+    unnamed: 'ohne Namen',
+    subscriber: 'Live-Subscriber',
     noGroups: 'noch keine Gruppe',
     moreOf: number => `und ${count(number)} weitere`,
     partitions: (partitions, copies) => `${some(partitions, 'Partition', 'Partitionen')}, ${some(copies, 'Replikat', 'Replikate')}`,

@@ -105,6 +105,8 @@ export const en = {
     nobody: 'no members',
     behindBy: time => `${time} behind`,
     noProducers: 'no producers',
+    unnamed: 'unnamed',
+    subscriber: 'live subscriber',
     noGroups: 'no consumer groups',
     moreOf: number => `and ${count(number)} more`,
     partitions: (partitions, copies) => `${some(partitions, 'partition', 'partitions')}, ${some(copies, 'replica', 'replicas')}`,

@@ -4,7 +4,7 @@ import { messageAddress, stationAddress } from './addresses.js';
 import { ROOT, get, now, part } from './api.js';
 import { lagChart } from './chart.js';
 import { UNKNOWN, count, estimate, rate, removedTotal, span } from './figures.js';
-import { groupLabel } from './mqtt.js';
+import { groupLabel, withMemberLabel } from './mqtt.js';
 import { head, mark, missingBanner, shownName, via } from './parts.js';
 import { t } from './texts.js';
 
@@ -84,7 +84,7 @@ function view(figures, _place, width) {
   const lag = `${isPartial ? '≥\u00a0' : ''}${count(summary.lag)}`;
   const crumb = html`<span class="crumb"><a class="crumb" href="${ROOT}/groups">${t.places.groups}</a> ·
     <a class="crumb" href=${stationAddress(summary.station)}>${shownName(summary.station)}</a></span>`;
-  return html`${head(`${groupLabel(summary.group)} · ${t.diagnosis(summary.diagnosis, now())}`, t.group.settings(settings) + filters(settings), nothing, crumb)}
+  return html`${head(`${groupLabel(summary.group)} · ${t.diagnosis(withMemberLabel(summary.diagnosis), now())}`, t.group.settings(settings) + filters(settings), nothing, crumb)}
     ${missingBanner(missing.map(partition => `${shownName(summary.station)}/${partition}`))}
     ${summary.deadLetters ? html`<ul class="card wants"><li>${mark('bad')}<span><b>${t.station.deadLetters(summary.deadLetters)}</b></span>
       <a href="${ROOT}/dead-letters?station=${part(summary.station)}">${t.look}</a></li></ul>` : nothing}

@@ -4,7 +4,7 @@ import { groupAddress } from './addresses.js';
 import { get, now } from './api.js';
 import { spark } from './chart.js';
 import { count, span } from './figures.js';
-import { groupLabel } from './mqtt.js';
+import { groupLabel, withMemberLabel } from './mqtt.js';
 import { ROWS, filterField, head, mark, matches, missingBanner, notKnownYet, nothingHere, redraw, shownName } from './parts.js';
 import { t } from './texts.js';
 
@@ -31,7 +31,7 @@ function view({ groups: rows, total, missing, ageMillis }) {
         <th class="num wide">${t.columns.behind}</th><th class="num wide">${t.columns.members}</th><th class="wide">${t.columns.recent}</th></tr></thead>
       <tbody>${found.slice(0, shown).map(row => html`<tr><th scope="row"><a href=${groupAddress(row.station, row.group)}>${groupLabel(row.group)}</a>
           <span class="muted small">${shownName(row.station)}</span></th>
-        <td class="wrap">${FINE.has(row.diagnosis.kind) ? nothing : mark('warn')}${t.diagnosis(row.diagnosis, now())}</td>
+        <td class="wrap">${FINE.has(row.diagnosis.kind) ? nothing : mark('warn')}${t.diagnosis(withMemberLabel(row.diagnosis), now())}</td>
         <td class="num">${row.partial ? '≥\u00a0' : ''}${count(row.lag)}</td><td class="num wide">${row.oldestMillis ? span(now() - row.oldestMillis) : '–'}</td>
         <td class="num wide">${count(row.members)}</td><td class="wide">${spark(row.recent, row.lag ? 'g1' : 'idle')}</td></tr>`)}</tbody></table></div>
       ${found.length > shown ? html`<button class="btn" @click=${() => { shown += 5 * ROWS; redraw(); }}>${t.more(found.length - shown)}</button>` : nothing}`}`;

@@ -2,8 +2,8 @@
 import { html, nothing, svg } from './lit-html.js';
 import { now } from './api.js';
 import { count, rate, span } from './figures.js';
-import { groupLabel } from './mqtt.js';
-import { cut, groupColour, via } from './parts.js';
+import { clientLabel, groupLabel } from './mqtt.js';
+import { cut, groupColour, shownName, via } from './parts.js';
 import { t } from './texts.js';
 
 const ENDS_MAX = 5;
@@ -27,15 +27,25 @@ const some = (all, nobody, none) => {
     : shown;
 };
 
+const producerName = (view, name) => (name === '' ? t.station.unnamed
+  : Object.hasOwn(view.producerLabels ?? {}, name) ? view.producerLabels[name] : clientLabel(name));
+
 const senders = view => some(view.producers
   .toSorted((one, other) => (other.perSecond ?? 0) - (one.perSecond ?? 0) || other.lastSeenMillis - one.lastSeenMillis)
   .map(producer => ({
-    name: groupLabel(producer.name),
+    name: producerName(view, producer.name),
     what: (producer.perSecond ? t.station.perSecond(rate(producer.perSecond)) : producer.perSecond === null && producer.active ? t.unknown
       : t.station.idle(span(now() - producer.lastSeenMillis))) + via([producer.lang]),
     tone: producer.perSecond ? 'accent' : 'idle',
     rate: producer.perSecond,
   })), view.missing.length > 0 ? t.unknown : t.station.noProducers, '');
+
+const subscribers = view => (view.subscribers ?? []).map(one => ({
+  name: one.name || t.station.unnamed,
+  what: t.station.subscriber,
+  tone: one.perSecond ? 'accent' : 'idle',
+  rate: one.perSecond,
+}));
 
 const readers = view => some(view.groups.map((group, at) => ({
   name: groupLabel(group.name),
@@ -46,7 +56,7 @@ const readers = view => some(view.groups.map((group, at) => ({
   lag: count(group.lag),
   behind: group.oldestUnsettledMillis === null || group.lag === 0 ? '' : t.station.behindBy(span(now() - group.oldestUnsettledMillis)),
   isWarned: group.members === 0 && group.lag > 0,
-})), view.missing.length > 0 ? t.unknown : t.station.noGroups, '');
+})).concat(subscribers(view)), view.missing.length > 0 ? t.unknown : t.station.noGroups, '');
 
 /** Where each group stands within a partition. */
 function strip(partition, groups, x, y, width) {
@@ -61,7 +71,7 @@ function strip(partition, groups, x, y, width) {
 export function stationMap(view, width) {
   const from = senders(view);
   const to = readers(view);
-  const label = t.station.map(view.settings.name, from.map(one => `${one.name} ${one.what}`).join(', '),
+  const label = t.station.map(shownName(view.settings.name), from.map(one => `${one.name} ${one.what}`).join(', '),
     to.map(one => `${one.name} ${one.lag ?? ''} ${one.what}`).join(', '));
   return width < 660 ? tall(view, from, to, width, label) : wide(view, from, to, width, label);
 }

@@ -4,7 +4,7 @@ import { groupAddress, messageAddress, stationAddress } from './addresses.js';
 import { headerRows } from './amqp.js';
 import { get, part } from './api.js';
 import { bytes, clock, date } from './figures.js';
-import { groupLabel } from './mqtt.js';
+import { clientLabel, groupLabel } from './mqtt.js';
 import { head, shownName } from './parts.js';
 import { payload } from './payload.js';
 import { t } from './texts.js';
@@ -50,7 +50,7 @@ function view(figures) {
   const facts = [
     [t.columns.stored, `${date(stored.storedMillis)} ${clock(stored.storedMillis)}`],
     [t.message.size, bytes(stored.size)],
-    [t.message.producer, stored.producer],
+    [t.message.producer, clientLabel(stored.producer)],
     [t.send.subject, stored.subject],
     [t.message.topic, stored.topic],
   ].filter(([, value]) => value);

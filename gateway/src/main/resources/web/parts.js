@@ -1,7 +1,7 @@
 // Small parts that several pages are made of.
 import { html, nothing, render, svg } from './lit-html.js';
 import { queueLabel } from './amqp.js';
-import { groupLabel } from './mqtt.js';
+import { clientLabel, groupLabel } from './mqtt.js';
 import { Refused } from './api.js';
 import { t } from './texts.js';
 
@@ -40,7 +40,7 @@ const NAMED_MAX = 4;
 
 /** Names the partitions that did not respond, if there are any. */
 export const missingBanner = missing => (!missing?.length ? nothing
-  : banner(t.missing(missing.slice(0, NAMED_MAX).join(', ') + (missing.length > NAMED_MAX ? ` ${t.station.moreOf(missing.length - NAMED_MAX)}` : ''))));
+  : banner(t.missing(withLabels(missing.slice(0, NAMED_MAX).join(', ')) + (missing.length > NAMED_MAX ? ` ${t.station.moreOf(missing.length - NAMED_MAX)}` : ''))));
 
 /** Replaces a list that is empty only because no broker has reported yet. */
 export const notKnownYet = () => head(t.overview.unknown(), t.signIn.none);
@@ -114,7 +114,8 @@ export const attempt = todo => async event => {
 export const shownName = station => (station.startsWith('stream:') ? station.slice('stream:'.length) : queueLabel(station));
 
 /** A text of the gateway, with the hashed names of AMQP queues and MQTT sessions replaced by their labels. */
-export const withLabels = text => text.replace(/[\w.-]+[.-][0-9a-f]{16,32}(?![\w-])/g, name => groupLabel(queueLabel(name)));
+export const withLabels = text => text.replace(/[\w.-]+[.-][0-9a-f]{16,32}(?![\w-])/g, (name, at) =>
+  (/\bgroup '?$/i.test(text.slice(0, at)) ? groupLabel(name) : clientLabel(queueLabel(name))));
 
 /** A long name without its middle, for places that have an end. */
 export function cut(name, max) {

@@ -5,7 +5,7 @@ import { ROOT, Refused, get, mayPublish, now, part } from './api.js';
 import { lagChart } from './chart.js';
 import { count, time } from './figures.js';
 import { stationMap } from './map.js';
-import { groupLabel } from './mqtt.js';
+import { groupLabel, withMemberLabel } from './mqtt.js';
 import { groupColour, head, mark, missingBanner, shownName } from './parts.js';
 import { preview } from './payload.js';
 import { sendMessage } from './send.js';
@@ -57,7 +57,7 @@ function sentences({ settings, groups, partitions, missing }) {
     groups.every(group => group.diagnosis.kind === 'NO_MEMBER') ? (isEmpty ? t.station.empty(name) : t.station.unread(name))
       : others.some(group => group.diagnosis.kind !== 'NO_MEMBER') ? t.station.behind(name) : t.station.keepsUp(name),
     [well.length > 0 ? t.station.reads(well.map(group => groupLabel(group.name)), worst) : '',
-      ...others.map(group => t.station.trouble(groupLabel(group.name), t.diagnosis(group.diagnosis, now())))].filter(Boolean).join(' '),
+      ...others.map(group => t.station.trouble(groupLabel(group.name), t.diagnosis(withMemberLabel(group.diagnosis), now())))].filter(Boolean).join(' '),
   ];
 }
 

@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// Writes and reads the audit log. Thread-safe.
 ///
@@ -33,6 +34,17 @@ public final class AuditTrail implements AutoCloseable {
     /// @param fields values of a field of the call, none where it has no such field
     public void write(
             AuditEvent event, String user, String address, boolean isCertain, Function<String, List<String>> fields) {
+        write(event, user, address, isCertain, fields, UnaryOperator.identity());
+    }
+
+    /// @param labels rewrites the message; the target and the station keep their stored names
+    public void write(
+            AuditEvent event,
+            String user,
+            String address,
+            boolean isCertain,
+            Function<String, List<String>> fields,
+            UnaryOperator<String> labels) {
         Instant now = clock.instant();
         List<AuditEntry> entries = new AuditTemplate(event, fields)
                 .fill().stream()
@@ -41,7 +53,7 @@ public final class AuditTrail implements AutoCloseable {
                                 entry.station(),
                                 entry.action(),
                                 entry.target(),
-                                isCertain ? entry.message() : entry.message() + " (outcome unknown)",
+                                labels.apply(entry.message()) + (isCertain ? "" : " (outcome unknown)"),
                                 user,
                                 address,
                                 now))

@@ -267,7 +267,8 @@ final class Sites {
         ConnzReader connz = new ConnzReader(addresses);
         AttentionList problems = attentionList(cluster, groups, deadLetters, connz, clock);
         onProblemList.accept(problems);
-        return new ManagementSite(login, new Authorizer(metadata, undos, stationSchemas), config.webPages(), audit)
+        return new ManagementSite(
+                        login, new Authorizer(metadata, undos, stationSchemas), config.webPages(), audit, watch::last)
                 .with(users::addTo)
                 .with(new UserRoutes(
                         new UsersQuery(userAdmin, connz), userAdmin, new UserImpactQuery(userAdmin, stations))::addTo)

@@ -23,11 +23,13 @@ import dev.stationmaster.gateway.http.Verdict;
 import dev.stationmaster.gateway.openapi.OpenApi;
 import dev.stationmaster.gateway.permission.Authorizer;
 import dev.stationmaster.gateway.schema.SchemaAdmin;
+import dev.stationmaster.gateway.watch.Picture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,14 +45,21 @@ public final class ManagementSite implements Site {
     private final Authorizer authorizer;
     private final CrossSite crossSite;
     private final RequestAuditor audit;
+    private final Supplier<Picture> picture;
     private final ApiRouter router = new ApiRouter();
     private Optional<Route> page = Optional.empty();
 
-    public ManagementSite(UserLogin login, Authorizer authorizer, AllowedOrigins webPages, AuditTrail trail) {
+    public ManagementSite(
+            UserLogin login,
+            Authorizer authorizer,
+            AllowedOrigins webPages,
+            AuditTrail trail,
+            Supplier<Picture> picture) {
         this.login = login;
         this.authorizer = authorizer;
         this.crossSite = new CrossSite(webPages, true);
         this.audit = new RequestAuditor(trail);
+        this.picture = picture;
     }
 
     /// Adds routes.
@@ -119,8 +128,9 @@ public final class ManagementSite implements Site {
     @Override
     public Response answer(Request request) {
         ApiEndpoint<?, ?> endpoint = router.endpointOf(request.route());
+        Picture before = picture.get();
         Response response = handle(request, endpoint);
-        audit.onResponse(request, endpoint, response);
+        audit.onResponse(request, endpoint, response, before);
         return crossSite.open(response, request.head());
     }
 

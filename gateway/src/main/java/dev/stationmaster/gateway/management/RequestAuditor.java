@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.management;
 
+import dev.stationmaster.engine.contract.MqttSessionInfo;
 import dev.stationmaster.engine.input.TokenLimit;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.audit.AuditTrail;
@@ -8,15 +9,21 @@ import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.gateway.http.Request;
 import dev.stationmaster.gateway.http.Response;
 import dev.stationmaster.gateway.http.Route;
+import dev.stationmaster.gateway.watch.Picture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /// Writes the declared audit event of each request that changed something, or may have.
 final class RequestAuditor {
+    /// The station of an AMQP queue, or the group of an MQTT session, whose own name is not a legal one.
+    private static final Pattern HASHED = Pattern.compile("(?<![\\w.-])[\\w.-]+[.-][0-9a-f]{16,32}(?![\\w-])");
+
     private final AuditTrail trail;
 
     RequestAuditor(AuditTrail trail) {
@@ -24,7 +31,9 @@ final class RequestAuditor {
     }
 
     /// A call that was refused changed nothing.
-    void onResponse(Request request, ApiEndpoint<?, ?> endpoint, Response response) {
+    ///
+    /// @param before the cluster before the call, which has the names of what the call deleted
+    void onResponse(Request request, ApiEndpoint<?, ?> endpoint, Response response, Picture before) {
         int status = response.status();
         AuditEvent event = endpoint.audit();
         boolean isDone = status < 300;
@@ -35,8 +44,17 @@ final class RequestAuditor {
                     user(request),
                     request.head().address().getHostAddress(),
                     isDone,
-                    fields(request, endpoint, response));
+                    fields(request, endpoint, response),
+                    text -> withLabels(text, before));
         }
+    }
+
+    private static String withLabels(String text, Picture picture) {
+        return HASHED.matcher(text).replaceAll(name -> {
+            MqttSessionInfo session = picture.sample().sessions().byGroup().get(name.group());
+            return Matcher.quoteReplacement(
+                    session == null ? picture.queues().label(name.group()) : session.clientId() + " (MQTT)");
+        });
     }
 
     private static String user(Request request) {

@@ -113,6 +113,11 @@ public final class Watch implements AutoCloseable {
         }
     }
 
+    /// The last picture, of any age. Does not wait, and the caller does not count as a viewer.
+    public Picture last() {
+        return picture;
+    }
+
     /// The picture after the next round, for background work that must not count as a viewer.
     public Picture awaitRound() throws InterruptedException {
         lock.lock();

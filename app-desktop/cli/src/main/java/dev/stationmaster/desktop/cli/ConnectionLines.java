@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionRoles;
@@ -86,13 +87,15 @@ final class ConnectionLines {
         }
         for (ConnectionRoles.Producer producer : row.roles().producers()) {
             lines.add(DETAIL.formatted(
-                    "Producer", orDash(producer.name()) + " on " + StationName.queueLabel(producer.station())));
+                    "Producer",
+                    GroupLabel.ofProducer(orDash(producer.name())) + " on "
+                            + StationName.queueLabel(producer.station())));
         }
         for (ConnectionRoles.Member member : row.roles().members()) {
             lines.add(DETAIL.formatted(
                     "Member",
-                    StationName.inText(orDash(member.name())) + " of group " + StationName.inText(member.group())
-                            + " on " + StationName.queueLabel(member.station())));
+                    StationName.inText(orDash(member.name())) + " of group " + GroupLabel.of(member.group()) + " on "
+                            + StationName.queueLabel(member.station())));
         }
         List<ConnectionsView.Subscription> subscriptions =
                 row.subscriptionList() == null ? List.of() : row.subscriptionList();

@@ -106,9 +106,9 @@ final class ConsumeCommand implements Callable<Integer> {
             Optional<NewGroupEffect> effect = NewGroupEffect.of(client.connection(), station, group);
             long skipped = fromNewest ? effect.map(NewGroupEffect::unclaimed).orElse(0L) : 0;
             if (skipped > 0 && !yes) {
-                throw ClusterException.wrongUsage(
-                        "Station " + station + " is ack-based and has no other group, so --new permanently deletes its "
-                                + TypedValues.formatCount(skipped, "stored message") + ". Add --yes to confirm");
+                throw ClusterException.wrongUsage("Station " + StationName.queueLabel(station)
+                        + " is ack-based and has no other group, so --new permanently deletes its "
+                        + TypedValues.formatCount(skipped, "stored message") + ". Add --yes to confirm");
             }
             if (effect.isPresent() && !isGiven("--group") && isQueue()) {
                 takeCopies(client.connection());
@@ -174,7 +174,8 @@ final class ConsumeCommand implements Callable<Integer> {
 
     private void warnOfNewGroup() {
         Output err = Output.stderr();
-        err.printNotice("Created group " + group + ". Station " + station + " is ack-based: it now keeps every message"
+        err.printNotice("Created group " + group + ". Station " + StationName.queueLabel(station)
+                + " is ack-based: it now keeps every message"
                 + " until this group has acknowledged it too, even after this command has ended.");
         err.printNotice("Delete the group when you no longer need it. To preview that, run: "
                 + remote.shellCommand("group", "rm", group, "--station=" + station, "--dry-run"));
@@ -218,7 +219,7 @@ final class ConsumeCommand implements Callable<Integer> {
         if (taken < count && !failures.isEmpty()) {
             throw ClusterException.failed(
                     "SM-BROKER",
-                    "Failed to consume from " + station + ": "
+                    "Failed to consume from " + StationName.queueLabel(station) + ": "
                             + failures.firstEntry().getValue().text());
         }
     }

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.engine.contract.AmqpProperties;
@@ -497,7 +498,7 @@ final class DeadLetterCommand extends CommandGroup {
         field(
                 out,
                 "Groups",
-                letter.groups().isEmpty() ? "none (rejected by the schema)" : String.join(", ", letter.groups()));
+                letter.groups().isEmpty() ? "none (rejected by the schema)" : GroupLabel.ofAll(letter.groups()));
         field(out, "Reason", letter.reason().isEmpty() ? "max deliveries reached" : letter.reason());
         field(
                 out,
@@ -518,8 +519,8 @@ final class DeadLetterCommand extends CommandGroup {
                 .forEach(delivery -> field(
                         out,
                         "Delivered",
-                        TypedValues.formatTime(delivery.atMillis()) + " to " + StationName.inText(delivery.group())
-                                + " " + delivery.client() + ": " + delivery.outcome()));
+                        TypedValues.formatTime(delivery.atMillis()) + " to " + GroupLabel.of(delivery.group()) + " "
+                                + delivery.client() + ": " + delivery.outcome()));
         for (AmqpProperties.Row row : MessagesView.headerRows(whole.headers(), letter.amqp())) {
             field(
                     out,
@@ -557,7 +558,8 @@ final class DeadLetterCommand extends CommandGroup {
                     StationName.queueLabel(letter.station()),
                     partition(letter, "-"),
                     letter.sequence(),
-                    StationName.inText(String.join(",", letter.groups())),
+                    String.join(
+                            ",", letter.groups().stream().map(GroupLabel::of).toList()),
                     TypedValues.formatTime(letter.lastMillis()),
                     letter.reason().isEmpty() ? "max deliveries reached" : letter.reason());
         }

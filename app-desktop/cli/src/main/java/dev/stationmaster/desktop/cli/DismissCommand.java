@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.i18n.AttentionText;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.api.AttentionEndpoints;
@@ -115,6 +116,6 @@ final class DismissCommand implements Callable<Integer> {
         }
         return kind.equals(AttentionView.DROPPED_MESSAGES)
                 ? (exchange == null ? "without --exchange" : "for exchange " + exchange)
-                : (station.isEmpty() ? "without --station" : "for station " + station);
+                : (station.isEmpty() ? "without --station" : "for station " + StationName.queueLabel(station));
     }
 }

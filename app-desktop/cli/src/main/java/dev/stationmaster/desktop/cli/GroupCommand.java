@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.LossText;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.i18n.Texts;
@@ -48,7 +49,7 @@ final class GroupCommand extends CommandGroup {
         }
 
         String describe() {
-            return "group " + group + " on station " + StationName.queueLabel(station);
+            return "group " + GroupLabel.of(group) + " on station " + StationName.queueLabel(station);
         }
     }
 

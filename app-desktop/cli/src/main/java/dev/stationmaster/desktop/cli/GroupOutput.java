@@ -125,7 +125,7 @@ final class GroupOutput {
             lines.add("Warning: no response from " + (numbers.size() == 1 ? "partition " : "partitions ")
                     + String.join(", ", numbers) + ". Totals may be incomplete.");
         }
-        lines.add(field("Group:", StationName.inText(row.group())));
+        lines.add(field("Group:", GroupLabel.of(row.group())));
         lines.add(field("Station:", StationName.queueLabel(row.station())));
         lines.add(field("Status:", GroupWords.status(row.diagnosis(), nowMillis)));
         lines.add(field("Lag:", lag(row) + ", " + GroupWords.outlook(row)));

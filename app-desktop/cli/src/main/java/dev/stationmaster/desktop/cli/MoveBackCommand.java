@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.gateway.api.ReplayEndpoints;
@@ -50,6 +51,7 @@ final class MoveBackCommand implements Callable<Integer> {
         try (ApiClient api = remote.connect()) {
             if (station == null) {
                 DeadLetterQueuesView queues = api.send(ReplayEndpoints.LIST_DEAD_LETTER_QUEUES.call());
+                QueueArgument.loadLabels(api, remote);
                 List<String> lines = describe(queues);
                 remote.report(queues, lines.isEmpty() ? List.of("No messages in AMQP dead-letter queues.") : lines);
                 return 0;
@@ -87,7 +89,8 @@ final class MoveBackCommand implements Callable<Integer> {
                                                 + ShellCommand.quote(cause.failedQueue()) + " --reason "
                                                 + ShellCommand.quote(cause.reason())),
                         queues.unreadable().stream()
-                                .map(station -> "Dead-letter queue " + station + " cannot be read now."))
+                                .map(station -> "Dead-letter queue " + StationName.queueLabel(station)
+                                        + " cannot be read now."))
                 .toList();
     }
 }

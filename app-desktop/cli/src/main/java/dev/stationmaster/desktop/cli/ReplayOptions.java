@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.gateway.api.JobEndpoints;
@@ -44,12 +45,13 @@ final class ReplayOptions {
     /// @return the exit code
     int run(ApiClient api, Remote remote, ReplayRequest.Source source, ReplayRequest.Target target)
             throws InterruptedException {
+        QueueArgument.loadLabels(api, remote);
         JobView started = api.send(ReplayEndpoints.START.call().body(request(source, target)));
         if (dryRun) {
-            remote.report(started, "Dry run: " + started.note());
+            remote.report(started, "Dry run: " + StationName.inText(started.note()));
             return 0;
         }
-        Output.stderr().printNotice("Job " + started.id() + ": " + started.note());
+        Output.stderr().printNotice("Job " + started.id() + ": " + StationName.inText(started.note()));
         JobView job = follow(api, started);
         Output.stderr().printProgress("");
         List<String> lines = new ArrayList<>(List.of(summary(job)));
@@ -59,7 +61,7 @@ final class ReplayOptions {
                             .query(JobEndpoints.RESULT, job.failed() > 0 ? "failed" : "skipped")
                             .query(JobEndpoints.LIMIT, NOTES_MAX))
                     .outcomes()
-                    .forEach(outcome -> lines.add("  " + outcome.note()));
+                    .forEach(outcome -> lines.add("  " + StationName.inText(outcome.note())));
         }
         remote.report(job, lines);
         return job.state() == JobView.State.DONE && job.failed() == 0 ? 0 : 1;
@@ -73,7 +75,10 @@ final class ReplayOptions {
             try {
                 job = api.send(JobEndpoints.GET.call(job.id()));
                 lastResponse = System.nanoTime();
-                Output.stderr().printProgress((job.done() + " of " + job.total() + " messages. " + job.note()).strip());
+                Output.stderr()
+                        .printProgress(
+                                (job.done() + " of " + job.total() + " messages. " + StationName.inText(job.note()))
+                                        .strip());
             } catch (LinkException failure) {
                 if (!failure.isPassing() || System.nanoTime() - lastResponse > GATEWAY_TIMEOUT.toNanos()) {
                     throw failure;
@@ -90,7 +95,8 @@ final class ReplayOptions {
                 + (job.failed() == 0 ? "" : ", failed to send " + job.failed())
                 + "."
                 + (job.state() != JobView.State.DONE
-                        ? (" Job " + job.id() + " is " + job.state().word() + ". " + job.note()).stripTrailing()
+                        ? (" Job " + job.id() + " is " + job.state().word() + ". " + StationName.inText(job.note()))
+                                .stripTrailing()
                         : unseen > 0 ? " The other " + unseen + " did not match or were no longer stored." : "");
     }
 }

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.SchemaDefinitionFile;
 import dev.stationmaster.gateway.api.SchemaEndpoints;
@@ -296,7 +297,7 @@ final class SchemaCommand extends CommandGroup {
     private static int set(ApiClient api, Remote remote, List<String> stations, StationSchema wish, String done) {
         for (String station : stations) {
             JsonNode reply = api.json(SchemaEndpoints.ATTACH.call(station).body(wish));
-            String summary = done + " station " + station + ".";
+            String summary = done + " station " + StationName.queueLabel(station) + ".";
             long undo = reply.path("undo").asLong(0);
             remote.report(reply, undo == 0 ? List.of(summary) : List.of(summary, Undo.hint(remote, "schema", undo)));
         }

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.gateway.api.SchemaEndpoints;
@@ -24,6 +25,7 @@ final class SchemaImpact {
 
     /// The result for each station that the schema is attached to.
     Map<String, SchemaTrial> ofActivating(int version) {
+        StationName.setQueues(api.queueNames("", "").queues());
         return validate(version, api.send(SchemaEndpoints.GET.call(schema)).stations());
     }
 
@@ -74,7 +76,7 @@ final class SchemaImpact {
 
     static String describe(String station, SchemaTrial trial) {
         if (trial.looked() == 0) {
-            return "Station " + station + " has no messages to validate.";
+            return "Station " + StationName.queueLabel(station) + " has no messages to validate.";
         }
         return String.format(
                 Locale.ROOT,
@@ -83,7 +85,7 @@ final class SchemaImpact {
                 trial.failed(),
                 trial.looked(),
                 trial.looked() == 1 ? "" : "s",
-                station,
+                StationName.queueLabel(station),
                 trial.failures().isEmpty()
                         ? "."
                         : ", for example: " + trial.failures().getFirst().text());

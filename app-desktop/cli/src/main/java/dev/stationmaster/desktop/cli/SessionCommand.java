@@ -78,6 +78,7 @@ final class SessionCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             MqttSessionDetails details = new MqttSessionCalls(api)
                     .get(new MqttSessionRequests.Query(clientId, filter, page.offset, page.limit));
+            QueueArgument.loadLabels(api, remote);
             remote.report(details, SessionLines.details(details, System.currentTimeMillis()));
         }
         return 0;

@@ -1,6 +1,8 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.MqttSessionText;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.engine.contract.MqttSessionDetails;
 import dev.stationmaster.engine.contract.MqttSessionInfo;
 import dev.stationmaster.gateway.contract.MqttSessionsView;
@@ -49,7 +51,9 @@ final class SessionLines {
                 DETAIL.formatted("Backlog", count(details.backlog()))));
         details.groups()
                 .forEach(group -> lines.add(DETAIL.formatted(
-                        "Group", session.group() + " on " + group.station() + ", lag " + count(group.lag()))));
+                        "Group",
+                        GroupLabel.of(session.group()) + " on " + StationName.queueLabel(group.station()) + ", lag "
+                                + count(group.lag()))));
         if (!Long.valueOf(0).equals(details.savedCopies())) {
             lines.add(DETAIL.formatted("Saved copies", count(details.savedCopies())));
         }

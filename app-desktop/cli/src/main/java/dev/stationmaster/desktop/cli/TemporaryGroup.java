@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.StationClient;
 import io.nats.client.Connection;
 import java.time.Duration;
@@ -55,7 +56,7 @@ final class TemporaryGroup {
             if (!reply.has("config")) {
                 throw ClusterException.failed(
                         "SM-BROKER",
-                        "Failed to create a temporary group on " + station + ": "
+                        "Failed to create a temporary group on " + StationName.queueLabel(station) + ": "
                                 + reply.at("/error/description").asString("the broker did not respond"));
             }
             partitions.add(partition);

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.export;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.contract.JobView;
@@ -75,7 +76,7 @@ public final class StationImport {
                 request.edits(),
                 request.itemsPerSecond(),
                 true);
-        String note = start.apply(sample).note();
+        String note = StationName.inText(start.apply(sample).note());
         return messages == 1
                 ? note
                 : note.replaceFirst("1 message", String.format(Locale.ROOT, "%,d messages", messages));

@@ -42,7 +42,7 @@ public final class JourneyChart extends CanvasControl {
     private static final double STEP_MIN = 92;
     private static final double STEP_MAX = 220;
 
-    /// For the text at the first stop, where the lines still fork.
+    /// The least room for the text at the first stop, where the lines still fork.
     private static final double FIRST_ROOM = 104;
 
     private List<Line> lines = List.of();
@@ -99,7 +99,12 @@ public final class JourneyChart extends CanvasControl {
     protected void draw(GraphicsContext graphics, Palette palette, double width, double height) {
         double first = NAMES + 44;
         double fork = first + FORK;
-        double begin = fork + 96;
+        double widestFirst = lines.stream()
+                .filter(line -> line.stops().size() > 1)
+                .mapToDouble(line -> Ellipsis.width(line.stops().getFirst().above(), Fonts.strong(12)))
+                .max()
+                .orElse(0);
+        double begin = fork + 96 + (Math.clamp(widestFirst, FIRST_ROOM, STEP_MAX) - FIRST_ROOM) / 2;
         double widestEnd = lines.stream()
                 .filter(line -> !line.stops().isEmpty())
                 .mapToDouble(line -> Ellipsis.width(line.stops().getLast().above(), Fonts.strong(12)))
@@ -185,12 +190,12 @@ public final class JourneyChart extends CanvasControl {
             double x = begin + step * i;
             stop(graphics, palette.get(stop.tone()), palette.get("surface"), x, y);
             String tone = stop.tone().equals("warn") || stop.tone().equals("bad") ? stop.tone() : "text";
-            double room = Math.min(step - 8, i == 0 ? FIRST_ROOM : 2 * RIGHT - 8);
+            double room = step - 8;
             setPen(graphics, Fonts.strong(12), palette.get(tone), TextAlignment.CENTER);
             double center = x;
             if (i == stops.size() - 1) {
                 // The last label tells the outcome, and extends into the free space on its right.
-                double left = x - (i == 0 ? room : step - 8) / 2;
+                double left = x - (i == 0 ? Math.min(room, FIRST_ROOM) : room) / 2;
                 room = width - left - 4;
                 center = Math.max(x, left + Math.min(room, Ellipsis.width(stop.above(), Fonts.strong(12))) / 2);
             }

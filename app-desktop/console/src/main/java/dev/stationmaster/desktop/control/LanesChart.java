@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.control;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.theme.Palette;
 import dev.stationmaster.desktop.theme.Theme;
@@ -391,7 +392,7 @@ public final class LanesChart extends CanvasControl {
                         Figures.count(mark.sequence()),
                         mark.stop().word(),
                         mark.deliveries() == 0 ? Figures.UNKNOWN : String.valueOf(mark.deliveries()),
-                        mark.member().isEmpty() ? Figures.UNKNOWN : mark.member(),
+                        mark.member().isEmpty() ? Figures.UNKNOWN : GroupLabel.ofProducer(mark.member()),
                         mark.note(),
                         mark.sequence() == null ? Figures.UNKNOWN : Figures.timeMillis(mark.atMillis()),
                         lane.name()));

@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.StatePane;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.gateway.contract.SystemMapView;
@@ -85,7 +86,9 @@ public final class PathMap {
             Set<String> producers = MapSelection.ids(
                     map.vertices(),
                     vertex -> MapSelection.isClient(vertex)
-                            && stop.producers().stream().anyMatch(vertex.label()::equalsIgnoreCase));
+                            && stop.producers().stream()
+                                    .anyMatch(name -> name.equalsIgnoreCase(vertex.label())
+                                            || GroupLabel.isOfClient(name, vertex.label())));
             for (Flow flow : map.flows()) {
                 boolean isDelivery =
                         flow.from().equals(station) && stop.groups().contains(flow.group());

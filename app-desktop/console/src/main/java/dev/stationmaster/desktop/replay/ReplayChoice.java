@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.replay;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.ReplayRequest.Target;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ record ReplayChoice(Kind kind, String station, String group) {
     String label() {
         return switch (kind) {
             case MOVE_BACK -> t("replay.to.back");
-            case GROUP -> t("replay.to.group", group);
+            case GROUP -> t("replay.to.group", GroupLabel.of(group));
             case ALL_GROUPS -> t("replay.to.all", StationName.queueLabel(station));
             case STATION -> t("replay.to.station");
             case TOPIC -> t("replay.to.topic");

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.export.StationImport;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.live.Lifetime;
@@ -210,8 +211,8 @@ public final class ReplayDialog {
         try {
             Optional<ReplayRequest> request = request();
             if (request.isPresent() && input.source() != null) {
-                runPreview(
-                        _ -> cluster.replays().start(request.get().asDryRun()).note());
+                runPreview(_ -> StationName.inText(
+                        cluster.replays().start(request.get().asDryRun()).note()));
             } else if (request.isPresent() && !file.getText().isBlank()) {
                 previewFile(Path.of(file.getText().strip()), request.get());
             }

@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.export.StationImport;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.ReplaysLink;
 import dev.stationmaster.desktop.place.Place;
@@ -36,7 +37,9 @@ record ReplayRun(Desk desk, ReplaysLink link) {
             hasStarted.set(true);
             job = follow(job, progress);
             return new Result(
-                    job, job.failed() > 0 ? link.firstFailure(job.id()).orElse("") : job.note());
+                    job,
+                    StationName.inText(
+                            job.failed() > 0 ? link.firstFailure(job.id()).orElse("") : job.note()));
         });
         desk.runner()
                 .run(task.onSuccess(this::report)
@@ -68,7 +71,7 @@ record ReplayRun(Desk desk, ReplaysLink link) {
             String count = t("activity.progress", Figures.count(job.done()), Figures.count(job.total()));
             progress.report(
                     (double) (job.done() + job.skipped() + job.failed()) / Math.max(1, job.total()),
-                    job.note().isEmpty() ? count : job.note());
+                    job.note().isEmpty() ? count : StationName.inText(job.note()));
         }
         return job;
     }

@@ -14,6 +14,7 @@ import javafx.scene.Scene;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.layout.StackPane;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxToolkit;
@@ -34,7 +35,24 @@ class JourneyChartTest {
                 new ArrayList<>(Collections.nCopies(deliveries, new JourneyChart.Stop("b-1", "+1 s", "accent", false)));
         stops.add(new JourneyChart.Stop(OUTCOME, "", "ok", true));
 
-        List<CanvasText> texts = Camera.onFx(() -> {
+        assertThat(texts(stops))
+                .filteredOn(text -> text.text().equals(OUTCOME))
+                .singleElement()
+                .satisfies(text -> {
+                    assertThat(text.isTruncated()).isFalse();
+                    assertThat(text.bounds().getMaxX()).isLessThanOrEqualTo(1040);
+                });
+    }
+
+    @Test
+    void longNamesUseTheFreeSpace() throws Exception {
+        JourneyChart.Stop stop = new JourneyChart.Stop("payment-service-worker-1", "+1 s", "accent", false);
+
+        assertThat(texts(List.of(stop, stop, stop))).isNotEmpty().noneMatch(CanvasText::isTruncated);
+    }
+
+    private static List<CanvasText> texts(List<JourneyChart.Stop> stops) throws Exception {
+        return Camera.onFx(() -> {
             JourneyChart chart = new JourneyChart(new Lifetime(), new Theme(Tone.LIGHT));
             chart.show("shop", "12:00", "stored", List.of(new JourneyChart.Line("billing", "", "accent", stops)));
             Scene scene = new Scene(new StackPane(chart), 1040, 300);
@@ -42,13 +60,5 @@ class JourneyChartTest {
             scene.getRoot().layout();
             return CanvasText.on((Canvas) chart.lookup("Sheet"));
         });
-
-        assertThat(texts)
-                .filteredOn(text -> text.text().equals(OUTCOME))
-                .singleElement()
-                .satisfies(text -> {
-                    assertThat(text.isTruncated()).isFalse();
-                    assertThat(text.bounds().getMaxX()).isLessThanOrEqualTo(1040);
-                });
     }
 }

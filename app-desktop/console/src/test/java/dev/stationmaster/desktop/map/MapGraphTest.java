@@ -83,6 +83,15 @@ class MapGraphTest {
     }
 
     @Test
+    void aPathFindsAnMqttProducerByItsClientId() {
+        for (String producer : List.of("mqtt-web-checkout", "mqtt-web-checkout.ec663cbfeac0200b0df0d8d24e53232b")) {
+            assertThat(PathMap.recordedFlows(
+                            shop, List.of(new PathMap.Stop("shop.orders", List.of(), List.of(producer)))))
+                    .containsExactly(PreviewMap.publish("web-checkout", "shop.orders", 1));
+        }
+    }
+
+    @Test
     void aPathHasOnlyRecordedProducersAndDeliveries() {
         List<PathMap.Stop> stops = List.of(
                 new PathMap.Stop("shop.orders", List.of("payment-service"), List.of("web-checkout")),

@@ -57,7 +57,7 @@ public final class AttentionText {
             case AttentionView.SCHEMA_REJECTIONS ->
                 item.client().isEmpty()
                         ? t("attention.latest", ago)
-                        : t("attention.latest.producer", ago, item.client());
+                        : t("attention.latest.producer", ago, GroupLabel.ofProducer(item.client()));
             case AttentionView.DEAD_LETTERS ->
                 item.reason().isEmpty()
                         ? t("attention.latest", ago)
@@ -84,7 +84,9 @@ public final class AttentionText {
         if (mark.kind().equals(AttentionView.Expected.ANY_KIND)) {
             return t("attention.expected.any", StationName.of(mark.station()));
         }
-        return mark.subject().isEmpty() ? mark.kind() : t("attention.expected.mark", mark.kind(), mark.subject());
+        return mark.subject().isEmpty()
+                ? mark.kind()
+                : t("attention.expected.mark", mark.kind(), GroupLabel.of(mark.subject()));
     }
 
     private static String groupDetail(Item item, Diagnosis diagnosis, long nowMillis) {

@@ -53,7 +53,10 @@ public final class GroupAdvice {
             case SLOW_ACKS ->
                 diagnosis.member() == null
                         ? t("group.sentence.slow-acks", Figures.span(diagnosis.millis()))
-                        : t("group.sentence.slow-acks.by", Figures.span(diagnosis.millis()), diagnosis.member());
+                        : t(
+                                "group.sentence.slow-acks.by",
+                                Figures.span(diagnosis.millis()),
+                                GroupLabel.ofProducer(diagnosis.member()));
             case HOT_PARTITION ->
                 t(
                         "group.sentence.hot-partition",

@@ -2,6 +2,10 @@ package dev.stationmaster.desktop.i18n;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +24,28 @@ public final class GroupLabel {
 
     private static final Pattern HASHED_CLIENT = Pattern.compile("(mqtt-[a-z0-9_-]*)\\.[0-9a-f]{32}");
 
+    /// The client IDs of the publishers of the station shown last, by producer name. Replaced as a whole.
+    private static volatile Map<String, String> producers = Map.of();
+
     private GroupLabel() {}
+
+    public static void setProducers(Map<String, String> labels) {
+        producers = Map.copyOf(labels);
+    }
+
+    /// Whether the broker derives this producer name from the MQTT client ID. It is a stored format; see `MqttNames`.
+    public static boolean isOfClient(String producer, String clientId) {
+        String plain = "mqtt-" + clientId;
+        if (!HASHED_CLIENT.matcher(producer).matches()) {
+            return producer.equals(plain);
+        }
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(plain.getBytes(StandardCharsets.UTF_8));
+            return producer.endsWith(HexFormat.of().formatHex(hash, 0, 16));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JVM has SHA-256", e);
+        }
+    }
 
     public static void setSessions(Map<String, String> clientIdsByGroup) {
         clientIds = Map.copyOf(clientIdsByGroup);
@@ -36,11 +61,14 @@ public final class GroupLabel {
         return clientIdOf(name).map(clientId -> t("sessions.label", clientId)).orElseGet(() -> ofShare(name));
     }
 
-    /// An MQTT client that only publishes has no known client ID, and is shown without the hash of its name.
+    /// For a producer or a member. An MQTT client whose ID is unknown is shown without the hash of its name.
     public static String ofProducer(String name) {
-        String label = of(name);
-        Matcher client = HASHED_CLIENT.matcher(label);
-        return client.matches() ? client.group(1) : label;
+        Matcher client = HASHED_CLIENT.matcher(name);
+        boolean isHashed = client.matches();
+        return clientIdOf(name)
+                .or(() -> Optional.ofNullable(isHashed ? producers.get(name) : null))
+                .map(clientId -> t("sessions.label", clientId))
+                .orElse(isHashed ? client.group(1) : name);
     }
 
     /// The start of the hash distinguishes the filters of one share name.

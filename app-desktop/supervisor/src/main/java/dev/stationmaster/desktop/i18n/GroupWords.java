@@ -45,13 +45,14 @@ public final class GroupWords {
                 String span = Figures.span(nowMillis - found.millis());
                 yield found.kind() != Diagnosis.Kind.NO_PULL || found.member() == null
                         ? t(key + ".since", span)
-                        : t(key + ".by", span, found.member());
+                        : t(key + ".by", span, GroupLabel.ofProducer(found.member()));
             }
-            case ALL_IN_HAND -> found.member() == null ? t(key, count) : t(key + ".by", count, found.member());
+            case ALL_IN_HAND ->
+                found.member() == null ? t(key, count) : t(key + ".by", count, GroupLabel.ofProducer(found.member()));
             case SLOW_ACKS ->
                 found.member() == null
                         ? t(key, Figures.span(found.millis()))
-                        : t(key + ".by", Figures.span(found.millis()), found.member());
+                        : t(key + ".by", Figures.span(found.millis()), GroupLabel.ofProducer(found.member()));
             case HOT_PARTITION -> t(key, String.valueOf(found.partition()), count);
             case BEHIND -> t(key, Figures.span(found.millis()));
             case CATCHING_UP, FALLING_BEHIND, REDELIVERING, KEEPS_UP, UNKNOWN -> t(key, count);

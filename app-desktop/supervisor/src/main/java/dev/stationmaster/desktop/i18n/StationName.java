@@ -19,6 +19,9 @@ public final class StationName {
     /// The station of a queue, or the group of an MQTT session, whose own name is not a legal one.
     private static final Pattern HASHED = Pattern.compile("(?<![\\w.-])[\\w.-]+[.-][0-9a-f]{16,32}(?![\\w-])");
 
+    /// Precedes the name of a group. Elsewhere, what looks like an MQTT share can be a station that ends in a UUID.
+    private static final Pattern BEFORE_GROUP = Pattern.compile("(?i)\\b(groups?|consumer) '?([\\w.-]+, ){0,20}$");
+
     private StationName() {}
 
     /// Sets the AMQP queues whose stations are shown under the queues' names.
@@ -49,12 +52,13 @@ public final class StationName {
         return inText(group == null ? text : text.replace(group, GroupLabel.of(group)));
     }
 
-    /// A text of the gateway, with each hashed name of a known AMQP queue or MQTT session replaced by its label.
+    /// A text of the gateway, with each hashed name of a known AMQP queue, MQTT client or share replaced by its label.
     public static String inText(String text) {
         return HASHED.matcher(text).replaceAll(match -> {
             String name = match.group();
-            return Matcher.quoteReplacement(
-                    GroupLabel.clientIdOf(name).isPresent() ? GroupLabel.of(name) : queueLabel(name));
+            boolean isGroup =
+                    BEFORE_GROUP.matcher(text).region(0, match.start()).find();
+            return Matcher.quoteReplacement(GroupLabel.ofProducer(isGroup ? GroupLabel.of(name) : queueLabel(name)));
         });
     }
 

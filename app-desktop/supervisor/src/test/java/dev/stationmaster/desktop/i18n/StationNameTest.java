@@ -16,6 +16,7 @@ class StationNameTest {
     void forget() {
         StationName.setQueues(List.of());
         GroupLabel.setSessions(Map.of());
+        GroupLabel.setProducers(Map.of());
     }
 
     @Test
@@ -35,10 +36,16 @@ class StationNameTest {
 
         assertThat(GroupLabel.ofProducer("mqtt-phone-app." + HASH)).isEqualTo("Phone App (MQTT)");
         assertThat(GroupLabel.ofProducer("mqtt-door-bell." + HASH)).isEqualTo("mqtt-door-bell");
+        assertThat(StationName.inText("from mqtt-door-bell." + HASH)).isEqualTo("from mqtt-door-bell");
+
+        GroupLabel.setProducers(Map.of("mqtt-door-bell." + HASH, "Door Bell"));
+        assertThat(GroupLabel.ofProducer("mqtt-door-bell." + HASH)).isEqualTo("Door Bell (MQTT)");
     }
 
     @Test
     void aSharedSubscriptionIsShownByItsShareName() {
         assertThat(GroupLabel.of("billing." + HASH)).isEqualTo("billing (MQTT share 9618)");
+        assertThat(StationName.inText("Paused group billing." + HASH + " of station reply." + HASH))
+                .isEqualTo("Paused group billing (MQTT share 9618) of station reply." + HASH);
     }
 }

@@ -106,7 +106,7 @@ class MqttSessionAdminTest {
             assertThat(list).contains("workers (MQTT share ").doesNotContain("workers.");
             int start = list.indexOf("workers");
             String label = list.substring(start, list.indexOf(')', start) + 1);
-            assertThat(run("group", "info", label, "--station=ms-jobs")).contains("workers.");
+            assertThat(run("group", "info", label, "--station=ms-jobs")).contains(label);
         });
         run("station", "rm", "ms-jobs", "--yes");
     }

@@ -73,6 +73,9 @@ class QueueNamesTest {
         assertThat(cli("station", "ls").out()).contains(queue).doesNotContain(station);
         assertThat(cli("station", "info", queue).out()).contains(station, "x-max-length");
         assertThat(cli("station", "purge", queue, "--yes").out()).contains("from station " + queue);
+        assertThat(cli("audit", "--json").out())
+                .as("the stored message, which outlives the queue")
+                .contains("Purged station " + queue, station);
         assertThat(cli("audit").out()).contains("Purged station " + queue).doesNotContain(station);
         assertThat(RestClient.get(cluster.exporter()))
                 .containsPattern("memphis_station_queue_info\\{.*queue=\"" + queue + "\",station=\"" + station);
@@ -92,7 +95,7 @@ class QueueNamesTest {
         String queue = "Names.Validated";
         String station = declare(queue, Map.of());
         link.putSchema(new SchemaRequest("names-any", "json", "{}", null, null, false));
-        cli("schema", "attach", "names-any", queue);
+        assertThat(cli("schema", "attach", "names-any", queue).out()).contains("station " + queue);
 
         eventually(() -> assertThat(List.of(
                         cli("schema", "ls").out(),

@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.export.BackupFile;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.BackupLink;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.BackgroundTask;
@@ -171,7 +172,7 @@ final class RestoreDialog {
             VBox body = new VBox(10, Labels.paragraph(contents, "dialog-text"));
             if (preview.isNarrowed()) {
                 String names = RestorePlan.abbreviate(preview.options().stations());
-                body.getChildren().add(Labels.paragraph(t("restore.missing", names), "strong"));
+                body.getChildren().add(Labels.paragraph(t("restore.missing", StationName.inText(names)), "strong"));
                 body.getChildren().add(Labels.paragraph(t("restore.missing.rest"), "dialog-text"));
             }
             if (!preview.backup().warnings().isEmpty()) {

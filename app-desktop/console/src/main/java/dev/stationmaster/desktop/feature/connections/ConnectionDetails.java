@@ -51,7 +51,7 @@ final class ConnectionDetails {
                         Tables.text(
                                 t("connections.column.name"),
                                 260,
-                                line -> line.name().isEmpty() ? Figures.UNKNOWN : GroupLabel.of(line.name())),
+                                line -> line.name().isEmpty() ? Figures.UNKNOWN : GroupLabel.ofProducer(line.name())),
                         Tables.column(t("connections.column.station"), 220, this::drawStation),
                         Tables.column(t("connections.column.group"), 180, this::drawGroup)));
         table.getStyleClass().add("tight");

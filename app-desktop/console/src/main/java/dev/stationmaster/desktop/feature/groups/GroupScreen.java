@@ -319,7 +319,9 @@ public final class GroupScreen implements Screen {
     }
 
     private static String holder(GroupView.InHand row) {
-        return row.waits() ? t("group.waits") : row.member().isEmpty() ? Figures.UNKNOWN : GroupLabel.of(row.member());
+        return row.waits()
+                ? t("group.waits")
+                : row.member().isEmpty() ? Figures.UNKNOWN : GroupLabel.ofProducer(row.member());
     }
 
     private String ago(@Nullable Long millis) {

@@ -155,7 +155,7 @@ final class ResetPane {
     }
 
     private String place(Partition row) {
-        return row.partition() + (chosenOthers().isEmpty() ? "" : " " + row.group());
+        return row.partition() + (chosenOthers().isEmpty() ? "" : " " + GroupLabel.of(row.group()));
     }
 
     private static String word(Target target) {

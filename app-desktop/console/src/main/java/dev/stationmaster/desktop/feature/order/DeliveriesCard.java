@@ -11,6 +11,7 @@ import dev.stationmaster.desktop.control.LanesChart.Lane;
 import dev.stationmaster.desktop.control.LanesChart.Mark;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
@@ -170,7 +171,7 @@ final class DeliveriesCard {
                 Figures.count(place.sequence()),
                 mark.note().isEmpty() ? mark.stop().word() : mark.stop().word() + " (" + mark.note() + ")",
                 mark.deliveries(),
-                mark.member().isEmpty() ? t("journey.member.unknown") : mark.member(),
+                mark.member().isEmpty() ? t("journey.member.unknown") : GroupLabel.ofProducer(mark.member()),
                 Figures.timeMillis(mark.atMillis()),
                 previews.of(place));
     }

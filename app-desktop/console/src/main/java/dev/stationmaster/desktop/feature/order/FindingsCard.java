@@ -128,7 +128,7 @@ final class FindingsCard {
         return Stream.of(finding.member(), finding.otherMember())
                 .filter(name -> !name.isEmpty())
                 .distinct()
-                .map(GroupLabel::of)
+                .map(GroupLabel::ofProducer)
                 .reduce((one, other) -> one + ", " + other)
                 .orElse(Figures.UNKNOWN);
     }

@@ -108,7 +108,9 @@ final class JourneyStory {
                     step.what() == What.EXHAUSTED && steps.getLast().what() == What.DEAD_LETTER;
             if (!leadsToDeadLetter) {
                 stops.add(new Stop(
-                        isDelivery && !step.member().isEmpty() ? step.member() : name(step.what()),
+                        isDelivery && !step.member().isEmpty()
+                                ? GroupLabel.ofProducer(step.member())
+                                : name(step.what()),
                         isDelivery && step.deliveries() > 1
                                 ? t("journey.after.again", after, step.deliveries())
                                 : after,
@@ -204,7 +206,7 @@ final class JourneyStory {
     private static String how(Step step) {
         String delivery = step.member().isEmpty()
                 ? t("journey.delivery", step.deliveries())
-                : t("journey.delivery.of", step.deliveries(), step.member());
+                : t("journey.delivery.of", step.deliveries(), GroupLabel.ofProducer(step.member()));
         return step.reason().isEmpty() ? delivery : delivery + ": " + step.reason();
     }
 
@@ -238,7 +240,7 @@ final class JourneyStory {
                     : step.reason().substring(0, REASON_CHARS_MAX) + "…";
             String text = t(
                     "journey.summary.dead",
-                    line.group(),
+                    GroupLabel.of(line.group()),
                     step.deliveries(),
                     member(step),
                     reason.isEmpty() ? Figures.UNKNOWN : reason);
@@ -250,7 +252,7 @@ final class JourneyStory {
         return last(line, What.DELIVERED).filter(step -> step.deliveries() > 1).map(step -> {
             String text = t(
                     "journey.summary.again",
-                    line.group(),
+                    GroupLabel.of(line.group()),
                     step.deliveries(),
                     member(step),
                     Figures.span(step.atMillis() - startMillis()),
@@ -308,7 +310,7 @@ final class JourneyStory {
     }
 
     private static String member(Step step) {
-        return step.member().isEmpty() ? t("journey.member.unknown") : step.member();
+        return step.member().isEmpty() ? t("journey.member.unknown") : GroupLabel.ofProducer(step.member());
     }
 
     private static String name(What what) {

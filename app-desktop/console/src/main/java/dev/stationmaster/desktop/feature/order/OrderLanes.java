@@ -143,7 +143,7 @@ final class OrderLanes {
                 partition,
                 mark.sequence(),
                 mark.deliveries(),
-                GroupLabel.of(mark.member()),
+                GroupLabel.ofProducer(mark.member()),
                 note,
                 mark.atMillis());
     }

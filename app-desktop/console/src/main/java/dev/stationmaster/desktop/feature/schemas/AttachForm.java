@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.gateway.contract.StationSchema;
@@ -41,6 +42,7 @@ final class AttachForm {
         station.setId("schema-station");
         station.setAccessibleText(t("schemas.attach.station"));
         station.setPromptText(t("schemas.attach.station"));
+        station.setConverter(Labels.choices(StationName::queueLabel));
         station.getItems().setAll(stations);
         enforced.setId("schema-enforced");
         life.onChange(

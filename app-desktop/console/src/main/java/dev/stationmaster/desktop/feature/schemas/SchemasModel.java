@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.feature.schemas;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.MessageQuery;
 import dev.stationmaster.desktop.live.LiveModel;
@@ -140,7 +141,8 @@ public final class SchemasModel extends LiveModel<SchemasModel.Seen> {
         return cluster.messages(station, MessageQuery.NEWEST.atMost(1)).messages().stream()
                 .findFirst()
                 .map(newest -> payload(cluster, station, newest.partition(), newest.sequence()))
-                .orElseThrow(() -> new IllegalStateException(t("schemas.impact.empty", station)));
+                .orElseThrow(
+                        () -> new IllegalStateException(t("schemas.impact.empty", StationName.queueLabel(station))));
     }
 
     private static String payload(ConsoleLink cluster, String station, int partition, long sequence) {

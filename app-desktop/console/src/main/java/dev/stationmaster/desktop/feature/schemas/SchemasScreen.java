@@ -12,6 +12,7 @@ import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.TabStrip;
 import dev.stationmaster.desktop.control.VisibleText;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
@@ -278,12 +279,12 @@ public final class SchemasScreen implements Screen {
                 List.of(name),
                 () -> change(
                         "detach",
-                        t("schemas.detached", name),
+                        t("schemas.detached", StationName.queueLabel(name)),
                         cluster -> Optional.ofNullable(cluster.setSchema(name, new StationSchema("", null))
                                 .undo())));
         Button button = desk.actions().button(detach, "link");
         button.setMinWidth(Region.USE_PREF_SIZE);
-        return row(Labels.text(name, "strong"), Labels.spring(), button);
+        return row(Labels.text(StationName.queueLabel(name), "strong"), Labels.spring(), button);
     }
 
     private void showVersion() {
@@ -352,7 +353,7 @@ public final class SchemasScreen implements Screen {
                             free,
                             (station, wish) -> change(
                                     "attach",
-                                    t("schemas.attached", station, schema.name()),
+                                    t("schemas.attached", StationName.queueLabel(station), schema.name()),
                                     cluster -> Optional.ofNullable(
                                             cluster.setSchema(station, wish).undo())))
                     .show();

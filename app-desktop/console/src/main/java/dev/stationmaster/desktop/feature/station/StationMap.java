@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +25,6 @@ final class StationMap {
 
     /// The producer of the messages that a dead-letter station gets.
     private static final String DEAD_LETTERS = "$memphis_dls";
-
-    /// Ends the producer name of an MQTT client whose ID is not a valid name.
-    private static final Pattern HASH_SUFFIX = Pattern.compile("\\.[0-9a-f]{32}$");
 
     private StationMap() {}
 
@@ -141,13 +137,7 @@ final class StationMap {
         return switch (producer.name()) {
             case "" -> t("map.unnamed");
             case DEAD_LETTERS -> t("map.letters");
-            default ->
-                view.producerLabels()
-                        .getOrDefault(
-                                producer.name(),
-                                HASH_SUFFIX
-                                        .matcher(GroupLabel.of(producer.name()))
-                                        .replaceFirst(""));
+            default -> view.producerLabels().getOrDefault(producer.name(), GroupLabel.ofProducer(producer.name()));
         };
     }
 

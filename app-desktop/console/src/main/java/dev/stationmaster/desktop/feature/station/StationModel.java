@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.feature.station;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.task.BackgroundTask;
@@ -69,6 +70,12 @@ public final class StationModel extends LiveModel<StationView> {
     protected BackgroundTask.Work<StationView> request() {
         ConsoleLink cluster = link.get();
         return progress -> cluster.stationNow(name);
+    }
+
+    @Override
+    protected StationView received(StationView view) {
+        GroupLabel.setProducers(view.producerLabels());
+        return view;
     }
 
     @Override
