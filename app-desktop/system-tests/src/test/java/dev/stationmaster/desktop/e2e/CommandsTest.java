@@ -47,6 +47,7 @@ class CommandsTest {
             Action.OBJECT_DOWNLOAD,
             Action.OBJECT_DELETE,
             Action.LETTERS_KEEP,
+            Action.LETTERS_MOVE_BACK,
             Action.CONNECTION_CLOSE,
             Action.SESSION_REMOVE,
             Action.STREAM_EDIT,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.export.ExportFormat;
 import dev.stationmaster.desktop.export.StationExport;
+import dev.stationmaster.desktop.export.StationImport;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.ConsoleLink.JobAction;
 import dev.stationmaster.desktop.link.ConsoleLink.NodeAction;
@@ -24,6 +25,8 @@ import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.ProduceRequest;
+import dev.stationmaster.gateway.contract.ReplayRequest;
+import dev.stationmaster.gateway.contract.ReplayRequest.Source;
 import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.StationChange;
@@ -166,9 +169,11 @@ final class CopiedCommands implements AutoCloseable {
         assertThat(nodeState()).isEqualTo("healthy");
     }
 
-    /// A shell splits the copied line into arguments; the command then runs in this JVM.
+    /// Fills in the placeholders. A shell splits the line into arguments; the command then runs in this JVM.
     private void type(Action action, List<String> gaps) {
-        String line = action.command(gaps, List.of("--data", data.toString()));
+        String line = action.command(gaps, List.of("--data", data.toString()))
+                .replace("=GROUP", "=g")
+                .replace("=FILE", "='" + exported(gaps.getFirst()) + "'");
         Product.Result split =
                 Product.run(PATIENCE, List.of("sh", "-c", "stationmaster() { printf '%s\\0' \"$@\"; }; " + line));
         assertThat(split.exit()).as("%s: %s", line, split.err()).isZero();
@@ -188,6 +193,7 @@ final class CopiedCommands implements AutoCloseable {
             case SCHEMA_ACTIVATE -> List.of(station, "2");
             case MESSAGE_SEND -> List.of(station, "it's new");
             case MESSAGES_EXPORT -> List.of(station, "--to=" + exported(station));
+            case MESSAGES_REPLAY -> List.of(station, "--to-group=GROUP");
             case MESSAGES_DELETE -> List.of(station, "1", "1/" + STORED);
             case NOTIFY_SET -> List.of(station, chat.url(), "--kinds=majority");
             case JOB_PAUSE, JOB_RESUME, JOB_CANCEL ->
@@ -222,6 +228,9 @@ final class CopiedCommands implements AutoCloseable {
             case MESSAGE_SEND -> link.produce(station, new ProduceRequest(null, "it's new", null, null));
             case MESSAGES_EXPORT -> export(station);
             case MESSAGES_DELETE -> link.deleteMessages(station, List.of(new MessagePlace(1, STORED)));
+            case MESSAGES_REPLAY -> replay(Source.range(station, 0, "oldest", "newest", ""), station, "g");
+            case MESSAGES_IMPORT -> replay(upload(station), station, null);
+            case LETTERS_REPLAY -> replay(Source.deadLetters(LetterSelection.ofStation(station)), station, "g");
             case LETTERS_RESEND -> link.resend(JobRequest.resend(LetterSelection.ofIds(letters(station))));
             case LETTERS_MOVE ->
                 link.resend(JobRequest.resend(LetterSelection.ofStation(station), JobRequest.HOME, null, null));
@@ -278,6 +287,19 @@ final class CopiedCommands implements AutoCloseable {
                     NOTIFY,
                     OPEN -> throw new IllegalArgumentException(action.id());
         }
+    }
+
+    private Source upload(String station) {
+        try {
+            return new StationImport(link.replays()::upload).upload(exported(station), (_, _) -> {});
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private void replay(Source source, String station, String group) {
+        link.replays().start(ReplayRequest.of(source, ReplayRequest.Target.station(station, group, null)));
     }
 
     /// Of something that does not happen here.
@@ -342,6 +364,9 @@ final class CopiedCommands implements AutoCloseable {
                 .atMost(PATIENCE)
                 .pollInterval(POLL)
                 .until(() -> state(station), seen -> seen.contains("settled " + SETTLED));
+        if (action == Action.MESSAGES_IMPORT) {
+            export(station);
+        }
         if (isJob) {
             startJob(station);
         }
@@ -395,7 +420,8 @@ final class CopiedCommands implements AutoCloseable {
                     .orElse("no station");
         }
         Optional<JobView> job = job(station);
-        if (job.isPresent()) {
+        if (job.isPresent()
+                && !(job.get().kind().equals(ReplayRequest.KIND) && job.get().state() == JobView.State.DONE)) {
             return "job " + job.get().state();
         }
         String group = link.groups().groups().stream()
