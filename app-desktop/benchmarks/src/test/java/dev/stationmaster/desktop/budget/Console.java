@@ -53,7 +53,10 @@ final class Console implements AutoCloseable {
     ///
     /// @return milliseconds
     double open(Place place) throws Exception {
-        return Frames.untilSeen(scene(), () -> go(place), this::hasData);
+        return Frames.untilSeen(
+                scene(),
+                () -> go(place),
+                () -> hasData() && (!(place instanceof Place.Overview) || scene().lookup(".system-box") != null));
     }
 
     private boolean hasData() {

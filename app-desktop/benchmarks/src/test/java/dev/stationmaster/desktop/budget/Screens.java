@@ -108,7 +108,9 @@ final class Screens {
     static double[] manyStations() throws Exception {
         double open = 0;
         double frame = 0;
-        try (Console console = new Console(new ManyStations(2_000))) {
+        ManyStations link = new ManyStations(2_000);
+        link.connections().setMap(link.systemMap());
+        try (Console console = new Console(link)) {
             for (int visit = 0; visit < 2; visit++) {
                 for (Place place : PLACES) {
                     console.open(place);

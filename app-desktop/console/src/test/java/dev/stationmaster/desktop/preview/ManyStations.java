@@ -4,6 +4,8 @@ import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.StationsView;
+import dev.stationmaster.gateway.contract.SystemMapView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -33,6 +35,20 @@ public class ManyStations extends PreviewLink {
                 .sorted()
                 .toList();
         groups = forEachStation(groups, "groups", "invoice-generation-service");
+    }
+
+    /// Each domain has a service that publishes to its stations, and one service reads them all.
+    public SystemMapView systemMap() {
+        String reader = "invoice-generation-service";
+        List<SystemMapView.Vertex> vertices = new ArrayList<>(List.of(PreviewMap.service(reader, "sdk", 3)));
+        DOMAINS.forEach(domain -> vertices.add(PreviewMap.service(domain, "sdk", 2)));
+        List<SystemMapView.Flow> flows = new ArrayList<>();
+        for (String name : names) {
+            vertices.add(PreviewMap.station(name, 17));
+            flows.add(PreviewMap.publish(name.split("\\.", -1)[1], name, 643));
+            flows.add(PreviewMap.consume(name, reader, 1264, 37_200));
+        }
+        return new SystemMapView(vertices, flows, List.of());
     }
 
     @Override
