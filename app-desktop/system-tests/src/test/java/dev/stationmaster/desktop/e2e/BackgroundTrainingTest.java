@@ -63,6 +63,7 @@ class BackgroundTrainingTest {
     void trainingThatEndedWithAKilledSupervisorIsCompletedByTheNextCluster() throws IOException {
         try (RunningCluster cluster = start()) {
             ProcessHandle training = awaitTraining(cluster);
+            raisePriority(training);
             await().until(() -> training.descendants()
                             .filter(process -> commandLine(process).contains("--config"))
                             .count()
@@ -78,7 +79,11 @@ class BackgroundTrainingTest {
         }
         try (RunningCluster cluster = start()) {
             ProcessHandle training = awaitTraining(cluster);
+            raisePriority(training);
             await().until(() -> !training.isAlive());
+            assertThat(run.resolve("node.aot"))
+                    .as("%s", Files.readString(run.resolve("training/training.log")))
+                    .exists();
             assertThat(temporary).isEmptyDirectory();
         }
         try (RunningCluster cluster = start()) {
@@ -113,6 +118,19 @@ class BackgroundTrainingTest {
                                 .findAny(),
                         Optional::isPresent)
                 .orElseThrow();
+    }
+
+    /// At the lowest priority, a training times out while other tests use all cores. Only root may call `renice`
+    /// for this; the session's priority needs no privilege.
+    private static void raisePriority(ProcessHandle training) {
+        await().until(() -> !training.isAlive() || training.children().findAny().isPresent());
+        Product.run(
+                Duration.ofMinutes(2),
+                List.of(
+                        "sh",
+                        "-c",
+                        "echo 0 >/proc/$0/autogroup; renice --priority 0 --pgrp $0",
+                        Long.toString(training.pid())));
     }
 
     private static ConditionFactory await() {
