@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One reader's access to a stream's messages that does not wait for the disk (architecture.md#cold-reads). Recent
 /// messages are loaded directly. For a cold one, the [Prefetcher] reads a run of messages in the background.
+/// While a reader works through a backlog, the next run is read before it is needed.
 ///
 /// A sequence always stands for the same message, and the stream is asked whether it still has it. Purges, deletions
 /// and compaction therefore need not invalidate anything. Confined to the group loop.
@@ -37,6 +38,10 @@ public final class MessageReader {
 
     private long usedMessages;
     private long usedBytes;
+
+    /// Whether a run has been requested; [#isPending] if the owner waits for it.
+    private boolean isReading;
+
     private boolean isPending;
     private boolean isClosed;
 
@@ -79,7 +84,7 @@ public final class MessageReader {
         return head == null ? stream.loadHead(sequence, payloadBytesMax) : head;
     }
 
-    /// Whether a read is in progress, after which the owner is resumed.
+    /// Whether the owner waits for a read, after which it is resumed.
     public boolean isPending() {
         return isPending;
     }
@@ -98,8 +103,14 @@ public final class MessageReader {
         if (head != null || runs.stream().anyMatch(run -> run.hasFailedAt(sequence))) {
             return head;
         }
-        if (!isPending && !isClosed) {
-            isPending = true;
+        isPending = !isClosed;
+        request(sequence, payloadBytesMax);
+        throw new ReadPendingException();
+    }
+
+    private void request(long sequence, int payloadBytesMax) {
+        if (!isReading && !isClosed) {
+            isReading = true;
             int messages = Math.clamp(GROWTH * usedMessages, RUN_MESSAGES_MIN, RUN_MESSAGES_MAX);
             int bytes = Math.clamp(GROWTH * usedBytes, RUN_BYTES_MIN, RUN_BYTES_MAX);
             usedMessages = 0;
@@ -107,7 +118,24 @@ public final class MessageReader {
             prefetcher.request(
                     this, new ReadRange(sequence, isAscending, filters.get(), messages, bytes, payloadBytesMax));
         }
-        throw new ReadPendingException();
+    }
+
+    /// Stays one run ahead of a reader that has used enough for a run of the largest size. Messages that are much
+    /// larger than a run would evict each other.
+    private void maybeReadAhead(PrefetchedRun current) {
+        if (isReading
+                || GROWTH * usedBytes < RUN_BYTES_MAX
+                || !current.equals(runs.peekFirst())
+                || current.heapBytes() > 2 * RUN_BYTES_MAX
+                || !prefetcher.hasRoomToReadAhead()) {
+            return;
+        }
+        long next = isAscending
+                ? stream.nextMessage(current.highestSequence() + 1)
+                : stream.previousMessage(current.lowestSequence() - 1);
+        if (next != 0 && stream.isCold(next)) {
+            request(next, current.payloadBytesMax());
+        }
     }
 
     private @Nullable MessageHead find(long sequence, int payloadBytesMax) {
@@ -117,6 +145,7 @@ public final class MessageReader {
             if (head != null && head.record().payload().length >= wanted) {
                 usedMessages++;
                 usedBytes += head.heapBytes();
+                maybeReadAhead(run);
                 return new MessageHead(messageOf(head.record(), wanted), head.payloadBytes());
             }
         }
@@ -134,12 +163,15 @@ public final class MessageReader {
     }
 
     void onRead(PrefetchedRun run) {
-        isPending = false;
+        isReading = false;
         runs.addFirst(run);
         if (runs.size() > RUNS_MAX) {
             prefetcher.evict(runs.getLast());
         }
-        resume.run();
+        if (isPending) {
+            isPending = false;
+            resume.run();
+        }
     }
 
     void onEvicted(PrefetchedRun run) {

@@ -10,6 +10,7 @@ final class PrefetchedRun {
     private static final int OWN_BYTES = 128;
 
     private final long requested;
+    private final int payloadBytesMax;
     private final List<RecordHead> records;
     private final long[] sequences;
     private final long heapBytes;
@@ -17,6 +18,7 @@ final class PrefetchedRun {
     /// @param records those of the range that could be read, in its order
     PrefetchedRun(PartitionView.ReadRange range, List<RecordHead> records) {
         this.requested = range.first();
+        this.payloadBytesMax = range.payloadBytesMax();
         this.records = range.isAscending() ? records : records.reversed();
         this.sequences = this.records.stream()
                 .mapToLong(head -> head.record().sequence())
@@ -33,6 +35,20 @@ final class PrefetchedRun {
 
     boolean hasFailedAt(long sequence) {
         return sequence == requested && records.isEmpty();
+    }
+
+    /// Of a run that has records.
+    long lowestSequence() {
+        return sequences[0];
+    }
+
+    /// Of a run that has records.
+    long highestSequence() {
+        return sequences[sequences.length - 1];
+    }
+
+    int payloadBytesMax() {
+        return payloadBytesMax;
     }
 
     long heapBytes() {

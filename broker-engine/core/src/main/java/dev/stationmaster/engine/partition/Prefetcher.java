@@ -65,6 +65,11 @@ public final class Prefetcher {
         startTasks();
     }
 
+    /// False when a run that nobody needs yet might evict one that is in use.
+    boolean hasRoomToReadAhead() {
+        return heapBytes + TASK_BYTES_MAX <= HEAP_BYTES_MAX;
+    }
+
     /// @return whether the reader had a request
     boolean cancel(MessageReader reader) {
         Map<MessageReader, ReadRange> ofStream = requests.get(reader.stream());

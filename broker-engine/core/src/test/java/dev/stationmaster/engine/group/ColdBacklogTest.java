@@ -256,6 +256,23 @@ class ColdBacklogTest {
     }
 
     @Test
+    void aConsumerOfABacklogFindsOneRunReadAhead() {
+        restart();
+        createConsumer("cold", EXPLICIT);
+        int first = 500;
+        send("$JS.API.CONSUMER.MSG.NEXT.cold.c", INBOX, "{\"batch\":" + first + "}");
+        assertThat(deliveries()).isEqualTo(range(1, first));
+
+        send("$JS.API.CONSUMER.MSG.NEXT.cold.c", INBOX, "{\"batch\":" + BACKLOG + "}");
+        group.drain();
+
+        int withoutWaiting = router.take(INBOX).size();
+        assertThat(withoutWaiting).as("a run has at most 600 of these messages").isBetween(601, 1200);
+        assertThat(deliveries()).isEqualTo(range(first + withoutWaiting + 1, BACKLOG));
+        assertThat(readsOnLoop).isEmpty();
+    }
+
+    @Test
     void theTailIsReadWithoutAnotherThread() {
         restart();
         createConsumer("cold", "\"deliver_policy\":\"new\",\"deliver_subject\":\"in\"," + EXPLICIT);
