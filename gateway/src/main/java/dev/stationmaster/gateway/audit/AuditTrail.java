@@ -8,8 +8,8 @@ import dev.stationmaster.metadata.AuditWriter;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /// Writes and reads the audit log. Thread-safe.
 ///
@@ -34,17 +34,17 @@ public final class AuditTrail implements AutoCloseable {
     /// @param fields values of a field of the call, none where it has no such field
     public void write(
             AuditEvent event, String user, String address, boolean isCertain, Function<String, List<String>> fields) {
-        write(event, user, address, isCertain, fields, UnaryOperator.identity());
+        write(event, user, address, isCertain, fields, (message, _) -> message);
     }
 
-    /// @param labels rewrites the message; the target and the station keep their stored names
+    /// @param labels rewrites a message, given its entry's station; the other fields keep their stored names
     public void write(
             AuditEvent event,
             String user,
             String address,
             boolean isCertain,
             Function<String, List<String>> fields,
-            UnaryOperator<String> labels) {
+            BinaryOperator<String> labels) {
         Instant now = clock.instant();
         List<AuditEntry> entries = new AuditTemplate(event, fields)
                 .fill().stream()
@@ -53,7 +53,8 @@ public final class AuditTrail implements AutoCloseable {
                                 entry.station(),
                                 entry.action(),
                                 entry.target(),
-                                labels.apply(entry.message()) + (isCertain ? "" : " (outcome unknown)"),
+                                labels.apply(entry.message(), entry.station())
+                                        + (isCertain ? "" : " (outcome unknown)"),
                                 user,
                                 address,
                                 now))

@@ -45,12 +45,24 @@ final class RequestAuditor {
                     request.head().address().getHostAddress(),
                     isDone,
                     fields(request, endpoint, response),
-                    text -> withLabels(text, before));
+                    (text, station) -> withLabels(text, station, before));
         }
     }
 
-    private static String withLabels(String text, Picture picture) {
+    /// Each reader of a station sees its entries, so those reveal only its own name and those of its groups.
+    private static boolean mayReveal(String name, String station, Picture picture) {
+        return station.isEmpty()
+                || name.equals(station)
+                || picture.station(station).stream()
+                        .flatMap(figures -> figures.groups().stream())
+                        .anyMatch(group -> group.name().equals(name));
+    }
+
+    private static String withLabels(String text, String station, Picture picture) {
         return HASHED.matcher(text).replaceAll(name -> {
+            if (!mayReveal(name.group(), station, picture)) {
+                return name.group();
+            }
             MqttSessionInfo session = picture.sample().sessions().byGroup().get(name.group());
             return Matcher.quoteReplacement(
                     session == null ? picture.queues().label(name.group()) : session.clientId() + " (MQTT)");

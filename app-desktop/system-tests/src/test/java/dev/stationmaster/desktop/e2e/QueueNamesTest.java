@@ -8,9 +8,12 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.Delivery;
+import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.engine.contract.QueueName;
+import dev.stationmaster.gateway.api.CompatStationEndpoints;
+import dev.stationmaster.gateway.compat.RequestForms;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.StationView;
@@ -118,6 +121,22 @@ class QueueNamesTest {
                     .containsExactly("NamesOpen.Queue");
         } finally {
             cli("user", "rm", "queue-names", "--yes");
+        }
+    }
+
+    @Test
+    void theAuditEntryOfAnotherStationDoesNotRevealAQueuesName() throws Exception {
+        String hidden = declare("NamesHidden.Queue", Map.of());
+        cli("station", "create", "names-audited");
+        try (ApiClient api = new ApiClient(link.credentials())) {
+            api.execute(CompatStationEndpoints.ATTACH_DLS
+                    .call()
+                    .body(new RequestForms.DlsStation(hidden, List.of("names-audited"))));
+
+            eventually(() -> assertThat(cli("audit", "--json").out())
+                    .contains("Attached dead-letter station " + hidden + " to station names-audited"));
+        } finally {
+            cli("station", "rm", "names-audited", "--yes");
         }
     }
 
