@@ -62,7 +62,7 @@ public enum Action {
     RETAINED_CLEAR(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "topic clear {0} --yes"),
     MESSAGES_EXPORT(Glyph.DOWN_RIGHT, Guard.NONE, KeyCode.E, "export {0} {1*}"),
     MESSAGES_REPLAY(Glyph.UP_RIGHT, Guard.NONE, null, "replay {0} {1*}"),
-    MESSAGES_IMPORT(Glyph.UP_RIGHT, Guard.NONE, null, "replay --file=FILE --to-station={0}"),
+    MESSAGES_IMPORT(Glyph.UP_RIGHT, Guard.NONE, null, "replay --file=FILE --to-station {0}"),
     MESSAGES_DELETE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "delete {0} {2*} --yes"),
     SCHEDULE_CANCEL(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "schedule cancel {0} {1} --yes"),
     SCHEDULE_SEND(Glyph.UP_RIGHT, Guard.CONFIRM, null, "schedule send {0} {1}"),
@@ -249,7 +249,7 @@ public enum Action {
                         gaps.stream().skip(part.equals("{*}") ? 0 : index(part)).toList());
             } else if (part.startsWith("{")) {
                 command.addOperand(gaps.get(index(part)));
-            } else if (part.equals("--station")) {
+            } else if (part.equals("--station") || part.equals("--to-station")) {
                 command.addOption(part, gaps.get(index(parts.next())));
             } else if (part.startsWith("--")) {
                 command.addOption(part);

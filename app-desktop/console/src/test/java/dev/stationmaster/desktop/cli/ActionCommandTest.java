@@ -48,6 +48,7 @@ class ActionCommandTest {
             case SCHEDULE_CANCEL, SCHEDULE_SEND -> List.of("7", "1/2");
             default -> List.of("7", "8");
         };
+        assertThat(action.command(on, where)).doesNotContain("{");
         ParseResult parsed = parse(action.command(on, where));
         assertThat(parsed.errors()).isEmpty();
         while (parsed.hasSubcommand()) {
