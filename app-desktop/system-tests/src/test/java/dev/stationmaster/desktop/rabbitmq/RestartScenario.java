@@ -10,6 +10,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.GetResponse;
 import com.rabbitmq.client.ShutdownSignalException;
 import com.rabbitmq.client.impl.DefaultExceptionHandler;
+import dev.stationmaster.engine.amqp.PublisherConfirms;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -172,9 +173,10 @@ final class RestartScenario implements AutoCloseable {
                 .deliveryMode(2)
                 .priority(random.nextInt(4))
                 .build();
-        channel.basicPublish(target, key, properties, ("m" + ++published).getBytes(UTF_8));
-        transcript.add("m" + published + " to " + target + key
-                + (channel.waitForConfirms(TIMEOUT.toMillis()) ? "" : " nacked"));
+        byte[] body = ("m" + ++published).getBytes(UTF_8);
+        boolean isAcked =
+                PublisherConfirms.areAcked(channel, () -> channel.basicPublish(target, key, properties, body));
+        transcript.add("m" + published + " to " + target + key + (isAcked ? "" : " nacked"));
     }
 
     private static String textOf(@Nullable GetResponse response) {

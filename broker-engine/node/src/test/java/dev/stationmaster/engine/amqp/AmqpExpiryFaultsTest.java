@@ -96,10 +96,12 @@ class AmqpExpiryFaultsTest {
                             .mapToObj(Integer::toString)
                             .toList();
                     number += BATCH;
-                    for (String text : batch) {
-                        channel.basicPublish("", QUEUES.getFirst(), null, Clients.bytes(text));
-                    }
-                    if (channel.waitForConfirms(TIMEOUT.toMillis())) {
+                    boolean isAcked = PublisherConfirms.areAcked(channel, () -> {
+                        for (String text : batch) {
+                            channel.basicPublish("", QUEUES.getFirst(), null, Clients.bytes(text));
+                        }
+                    });
+                    if (isAcked) {
                         confirmed.addAll(batch);
                     }
                     LockSupport.parkNanos(Duration.ofMillis(100).toNanos());

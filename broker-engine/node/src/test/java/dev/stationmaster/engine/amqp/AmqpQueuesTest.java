@@ -131,9 +131,10 @@ class AmqpQueuesTest {
         fill("refused", Map.of());
         fill("full", deadLettersTo("refused", Map.of("x-max-length", 1, "x-overflow", "reject-publish-dlx")), "a");
 
-        publisher.basicPublish("", "full", null, bytes("b"));
+        boolean isAcked =
+                PublisherConfirms.areAcked(publisher, () -> publisher.basicPublish("", "full", null, bytes("b")));
 
-        assertThat(publisher.waitForConfirms(TIMEOUT.toMillis())).isFalse();
+        assertThat(isAcked).isFalse();
         assertThat(consume(consumer, "refused").nextText()).isEqualTo("b");
         assertThat(drain(consumer, "full")).containsExactly("a");
     }

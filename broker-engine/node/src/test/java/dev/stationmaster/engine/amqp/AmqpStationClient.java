@@ -56,10 +56,9 @@ public final class AmqpStationClient implements StationTestClient {
                     : new AMQP.BasicProperties.Builder()
                             .headers(Map.copyOf(headers))
                             .build();
-            publisher.basicPublish("", station, true, properties, payload);
-            return publisher.waitForConfirms(TIMEOUT_MILLIS) && !isReturned.get()
-                    ? Outcome.ACKNOWLEDGED
-                    : Outcome.FAILED;
+            boolean isAcked = PublisherConfirms.areAcked(
+                    publisher, () -> publisher.basicPublish("", station, true, properties, payload));
+            return isAcked && !isReturned.get() ? Outcome.ACKNOWLEDGED : Outcome.FAILED;
         } catch (ShutdownSignalException e) {
             if (e.isHardError()) {
                 throw e;

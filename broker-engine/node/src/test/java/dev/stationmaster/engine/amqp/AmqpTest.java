@@ -181,10 +181,9 @@ class AmqpTest {
     void onlyAMessageThatViolatesTheSchemaIsNacked() throws Exception {
         cluster.createStation("typed", 1, "message_age_sec", "{\"type\":\"object\"}");
         await().atMost(TIMEOUT).until(() -> hasStation(1, "typed"));
-        await().atMost(TIMEOUT).until(() -> {
-            first.basicPublish("", "typed", true, null, bytes("{}"));
-            return first.waitForConfirms();
-        });
+        await().atMost(TIMEOUT)
+                .until(() -> PublisherConfirms.areAcked(
+                        first, () -> first.basicPublish("", "typed", true, null, bytes("{}"))));
         Channel channel = Clients.confirming(here);
         List<String> nacks = Collections.synchronizedList(new ArrayList<>());
         channel.addConfirmListener((_, _) -> {}, (number, isMultiple) -> nacks.add(number + " " + isMultiple));
@@ -193,7 +192,7 @@ class AmqpTest {
             channel.basicPublish("", "typed", null, bytes(text));
         }
 
-        assertThat(channel.waitForConfirms(TIMEOUT.toMillis())).isFalse();
+        channel.waitForConfirms(TIMEOUT.toMillis());
         assertThat(nacks).containsExactly("3 false");
         assertThat(cluster.nats().jetStreamManagement().getConsumerNames("typed$1"))
                 .isEmpty();

@@ -94,8 +94,9 @@ final class Clients {
 
     static void publish(Channel channel, String exchange, String key, AMQP.BasicProperties properties, String text)
             throws Exception {
-        channel.basicPublish(exchange, key, properties, bytes(text));
-        assertThat(channel.waitForConfirms(TIMEOUT.toMillis())).as("confirmed").isTrue();
+        boolean isAcked =
+                PublisherConfirms.areAcked(channel, () -> channel.basicPublish(exchange, key, properties, bytes(text)));
+        assertThat(isAcked).as("confirmed").isTrue();
     }
 
     /// Takes all messages that are ready.

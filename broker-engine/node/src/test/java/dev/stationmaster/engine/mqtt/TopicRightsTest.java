@@ -14,6 +14,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.GetResponse;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.stationmaster.engine.amqp.PublisherConfirms;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.boot.StationTestClient;
 import dev.stationmaster.engine.boot.TestProtocol;
@@ -201,12 +202,10 @@ class TopicRightsTest extends MqttClusterSupport {
         try (Connection connection = amqp(user)) {
             Channel channel = connection.createChannel();
             channel.confirmSelect();
-            channel.basicPublish(
-                    "amq.topic",
-                    key,
-                    new AMQP.BasicProperties.Builder().headers(headers).build(),
-                    bytes("on"));
-            return channel.waitForConfirms(ProtocolCluster.TIMEOUT.toMillis());
+            AMQP.BasicProperties properties =
+                    new AMQP.BasicProperties.Builder().headers(headers).build();
+            return PublisherConfirms.areAcked(
+                    channel, () -> channel.basicPublish("amq.topic", key, properties, bytes("on")));
         } catch (ShutdownSignalException refused) {
             assertThat(refused).hasMessageContaining("ACCESS_REFUSED");
             return false;
