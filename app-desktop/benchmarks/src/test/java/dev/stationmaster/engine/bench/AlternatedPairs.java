@@ -1,47 +1,47 @@
 package dev.stationmaster.engine.bench;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 
-/// Takes a measurement on this broker and on a peer in turn, and prints each pair and the medians.
+/// Takes a measurement on this broker and on a peer in turn, and prints each pair and the medians with their ranges.
 record AlternatedPairs(String peer, int pairs) {
-    /// Pair 0 is the cold one, and is not part of the medians. The broker that goes first changes with each pair.
+    private record Pair(double ours, double theirs) {}
+
     void run(String unit, Callable<Double> ours, Callable<Double> theirs) throws Exception {
-        List<Callable<Double>> sides = List.of(ours, theirs);
-        double[][] values = new double[2][pairs];
-        double[] ratios = new double[pairs];
-        for (int pair = 0; pair <= pairs; pair++) {
-            double[] taken = new double[2];
-            for (int turn = 0; turn < 2; turn++) {
-                int side = (pair + turn) % 2;
-                taken[side] = sides.get(side).call();
-            }
-            print(pair == 0 ? "cold" : "pair " + pair, taken[0], taken[1], taken[0] / taken[1], unit);
-            if (pair > 0) {
-                values[0][pair - 1] = taken[0];
-                values[1][pair - 1] = taken[1];
-                ratios[pair - 1] = taken[0] / taken[1];
+        run(() -> Map.of(unit, ours.call()), () -> Map.of(unit, theirs.call()));
+    }
+
+    /// Pair 0 is the cold one, and is not part of the medians. The broker that goes first changes with each pair.
+    void run(Callable<Map<String, Double>> ours, Callable<Map<String, Double>> theirs) throws Exception {
+        Map<String, List<Pair>> warm = new LinkedHashMap<>();
+        for (int number = 0; number <= pairs; number++) {
+            List<Map<String, Double>> taken = number % 2 == 0
+                    ? List.of(ours.call(), theirs.call())
+                    : List.of(theirs.call(), ours.call()).reversed();
+            for (String figure : taken.getFirst().keySet()) {
+                var pair =
+                        new Pair(taken.getFirst().get(figure), taken.getLast().get(figure));
+                print(number == 0 ? "cold" : "pair " + number, figure, List.of(pair));
+                if (number > 0) {
+                    warm.computeIfAbsent(figure, _ -> new ArrayList<>()).add(pair);
+                }
             }
         }
-        print("median", median(values[0]), median(values[1]), median(ratios), unit);
+        warm.forEach((figure, values) -> print("median", figure, values));
     }
 
-    private void print(String label, double ours, double theirs, double ratio, String unit) {
+    private void print(String label, String figure, List<Pair> values) {
         System.out.printf(
-                Locale.ROOT,
-                "%-8s Stationmaster %,.1f, %s %,.1f %s; ratio %.2f%n",
+                "%-8s %s: Stationmaster %s, %s %s; ratio %s%n",
                 label,
-                ours,
+                figure,
+                Summary.cell(values.stream().map(Pair::ours).toList()),
                 peer,
-                theirs,
-                unit,
-                ratio);
-    }
-
-    static double median(double[] values) {
-        double[] sorted = Arrays.stream(values).sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+                Summary.cell(values.stream().map(Pair::theirs).toList()),
+                Summary.cell(
+                        values.stream().map(pair -> pair.ours() / pair.theirs()).toList()));
     }
 }

@@ -19,16 +19,13 @@ import java.util.stream.IntStream;
 
 /// Measures this broker beside a RabbitMQ, both already running. benchmarks.md describes the workloads.
 ///
-/// Arguments: `declare|rate URL RABBITMQ_URL [COUNT [PAIRS]]`, or `queues URL RABBITMQ_URL [COUNT [NODE_PID]]`.
+/// Arguments: `declare|rate URL RABBITMQ_URL [COUNT [PAIRS [PIDS PEER_PIDS]]]`, or
+/// `queues URL RABBITMQ_URL [COUNT [NODE_PID]]`.
 public final class AmqpComparison {
     private static final int CONNECTIONS = 8;
     private static final int MESSAGE_BYTES = 128;
     private static final int WINDOW = 1_000;
     private static final Map<String, Object> QUORUM = Map.of("x-queue-type", "quorum");
-
-    private interface Measurement {
-        double take(Broker broker) throws Exception;
-    }
 
     private interface QueueAction {
         void run(Channel channel, String queue) throws IOException;
@@ -48,24 +45,26 @@ public final class AmqpComparison {
 
     public static void main(String[] args) throws Exception {
         if (args.length < 3
-                || args.length > 5
+                || args.length > 7
                 || !List.of("declare", "rate", "queues").contains(args[0])) {
             System.err.println(
-                    "Expected: declare|rate URL RABBITMQ_URL [COUNT [PAIRS]], or queues URL RABBITMQ_URL [COUNT [NODE_PID]]");
+                    "Expected: declare|rate URL RABBITMQ_URL [COUNT [PAIRS [PIDS PEER_PIDS]]], or queues URL RABBITMQ_URL [COUNT [NODE_PID]]");
             System.exit(2);
         }
         var ours = new Broker("Stationmaster", URI.create(args[1]), Map.of());
         var rabbit = new Broker("RabbitMQ", URI.create(args[2]), QUORUM);
+        var pairs = new AlternatedPairs(rabbit.name(), number(args, 4, 5));
         switch (args[0]) {
-            case "declare" ->
-                alternate(ours, rabbit, number(args, 4, 5), "ms", broker -> declare(broker, number(args, 3, 40)));
-            case "rate" ->
-                alternate(
-                        ours,
-                        rabbit,
-                        number(args, 4, 5),
-                        "messages/s",
-                        broker -> rate(broker, number(args, 3, 300_000)));
+            case "declare" -> {
+                int queues = number(args, 3, 40);
+                pairs.run("ms", () -> declare(ours, queues), () -> declare(rabbit, queues));
+            }
+            case "rate" -> {
+                int messages = number(args, 3, 300_000);
+                var ourProcesses = BrokerProcesses.parse(args, 5);
+                var theirProcesses = BrokerProcesses.parse(args, 6);
+                pairs.run(() -> rate(ours, ourProcesses, messages), () -> rate(rabbit, theirProcesses, messages));
+            }
             default -> {
                 manyQueues(ours, number(args, 3, 10_000), number(args, 4, 0));
                 manyQueues(rabbit, number(args, 3, 10_000), 0);
@@ -75,12 +74,6 @@ public final class AmqpComparison {
 
     private static int number(String[] args, int index, int byDefault) {
         return index < args.length ? Integer.parseInt(args[index]) : byDefault;
-    }
-
-    private static void alternate(Broker ours, Broker rabbit, int pairs, String unit, Measurement measurement)
-            throws Exception {
-        new AlternatedPairs(rabbit.name(), pairs)
-                .run(unit, () -> measurement.take(ours), () -> measurement.take(rabbit));
     }
 
     /// Returns the median milliseconds of `count` declarations, one after the other.
@@ -96,14 +89,21 @@ public final class AmqpComparison {
             }
         }
         forEach(broker, queues, Channel::queueDelete);
-        return AlternatedPairs.median(millis);
+        return Figures.median(millis);
     }
 
-    private static double rate(Broker broker, int messages) throws Exception {
-        List<String> queue = newNames(1);
-        double seconds = AmqpLoad.run(broker.factory(), queue.getFirst(), messages, MESSAGE_BYTES, WINDOW);
-        forEach(broker, queue, Channel::queueDelete);
-        return messages / seconds;
+    private static Map<String, Double> rate(Broker broker, BrokerProcesses processes, int messages) throws Exception {
+        String queue = newNames(1).getFirst();
+        try (Connection connection = broker.factory().newConnection()) {
+            Channel channel = connection.createChannel();
+            channel.queueDeclare(queue, true, false, false, QUORUM);
+            var load = new AmqpQueueLoad(connection, queue, messages, WINDOW);
+            Map<String, Double> figures =
+                    processes.measure("publish", messages, () -> load.publish(new byte[MESSAGE_BYTES]));
+            figures.putAll(processes.measure("drain", messages, load::drain));
+            channel.queueDelete(queue);
+            return figures;
+        }
     }
 
     /// Uses classic queues on RabbitMQ too, as an application with this many does.

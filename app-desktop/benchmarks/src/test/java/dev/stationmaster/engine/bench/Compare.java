@@ -3,6 +3,8 @@ package dev.stationmaster.engine.bench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
 
 /// The works of the table, in rounds that alternate between the servers. Exit code 1 when a floor is missed.
 public final class Compare {
@@ -52,7 +54,7 @@ public final class Compare {
                 ours: %s; shared server: %s
                 reference: %s
                 %d cores, JDK %s, both stores on %s; %s
-                medians of %d alternated rounds at scale %s; throughput client: %s
+                medians of %d alternated rounds at scale %s
                 """,
                 describe(options.program()),
                 options.isBare() ? "the bare broker" : "a cluster of up",
@@ -62,8 +64,7 @@ public final class Compare {
                 disk,
                 fsync,
                 options.rounds(),
-                options.scale(),
-                lab.driver(true).title());
+                options.scale());
         long start = System.nanoTime();
         for (Work work : works) {
             System.out.printf("%n%s%n", wrapped(work.name() + ": " + work.what()));
@@ -95,23 +96,60 @@ public final class Compare {
 
     private void measure(Work work) throws Exception {
         boolean withFsync = work.comparesFsync()
+                && lab.options().fsyncColumn()
                 && !ServerKind.isStationmaster(lab.options().against());
         List<ServerKind> kinds =
                 withFsync ? List.of(ServerKind.values()) : List.of(ServerKind.REFERENCE, ServerKind.OURS);
+        work.prepare(lab, kinds);
+        List<Client> clients = lab.options().clientsOf(work);
+        if (clients.isEmpty()) {
+            measureRounds(work, kinds, "", true);
+        }
+        for (Client client : clients) {
+            System.out.println("  client: " + client);
+            lab.use(client);
+            measureRounds(work, kinds, ", " + client, client == clients.getFirst());
+        }
+    }
+
+    /// @param suffix names the client after a label
+    /// @param isCold false if another client has warmed the servers, so that the first round is discarded
+    private void measureRounds(Work work, List<ServerKind> kinds, String suffix, boolean isCold) throws Exception {
         Report.Rounds cold = new Report.Rounds();
         Report.Rounds warm = new Report.Rounds();
-        work.prepare(lab, kinds);
         for (int round = work.warmsUp() ? 0 : 1; round <= lab.options().rounds(); round++) {
             lab.onRound(round);
             for (ServerKind kind : kinds) {
                 // What one server left unwritten is not the other's business.
                 Disk.writeBack(lab.folder());
-                (round == 0 ? cold : warm).add(kind, work.round(lab, kind));
+                Map<String, Double> figures = work.round(lab, kind);
+                if (round > 0) {
+                    warm.add(kind, figures);
+                } else if (isCold) {
+                    cold.add(kind, figures);
+                }
+            }
+            if (round == 0 && isCold && work.warmUpSeconds() > 0) {
+                warmUp(work, kinds);
             }
         }
-        report.print(work, warm);
+        report.print(work, suffix, warm);
         report.printCold(cold);
-        summary.add(work, cold, warm);
+        summary.add(work, suffix, cold, warm);
+    }
+
+    /// Skips nats-server, because only a JVM compiles code while it runs.
+    private void warmUp(Work work, List<ServerKind> kinds) throws Exception {
+        OptionalInt chosen = lab.options().warmUpSeconds();
+        double seconds = chosen.isPresent() ? chosen.getAsInt() : lab.scaled(work.warmUpSeconds());
+        for (ServerKind kind : kinds) {
+            if (ServerKind.isStationmaster(lab.options().program(kind))) {
+                long start = System.nanoTime();
+                while ((System.nanoTime() - start) / 1e9 < seconds) {
+                    work.round(lab, kind);
+                }
+            }
+        }
     }
 
     private static String wrapped(String text) {

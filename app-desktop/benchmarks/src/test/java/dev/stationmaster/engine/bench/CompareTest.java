@@ -7,6 +7,30 @@ import org.junit.jupiter.api.Test;
 
 class CompareTest {
     @Test
+    void aWorkloadUsesTheChosenClientsOrItsFallback() {
+        Options options = parse("--client nats.go,jnats");
+
+        assertThat(options.clientsOf(new PullAckWork())).containsExactly(Client.NATS_GO, Client.JNATS);
+        assertThat(options.clientsOf(new PublishConsumeWork())).containsExactly(Client.JNATS);
+        assertThat(options.clientsOf(new CoreWork())).containsExactly(Client.RAW);
+        assertThat(parse("--warm-up 0").clientsOf(new FanOutWork())).containsExactly(Client.JNATS);
+    }
+
+    @Test
+    void invalidValuesAreNamed() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> parse("--client jnats,go"))
+                .withMessage("--client go (expected: jnats, nats.go or raw)");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> parse("--warm-up 5s"))
+                .withMessage("--warm-up 5s (expected: a whole number, 0 or more)");
+    }
+
+    private static Options parse(String arguments) {
+        return Options.parse((". " + arguments).split(" ", -1));
+    }
+
+    @Test
     void aDelayIsReportedOnlyIfItWasMeasured() {
         assertThat(Compare.describeFsync(150, 0)).isEqualTo("an fsync takes 150 µs");
         assertThat(Compare.describeFsync(10_200, 10)).endsWith("with 10 ms added on both sides");

@@ -27,6 +27,16 @@ final class CoreWork implements Work {
     }
 
     @Override
+    public List<Client> clients() {
+        return List.of(Client.RAW);
+    }
+
+    @Override
+    public int warmUpSeconds() {
+        return WARM_UP_SECONDS;
+    }
+
+    @Override
     public List<Bar> bars() {
         return List.of(Bar.ratioAtLeast("messages/s", 0.9, 1.0));
     }

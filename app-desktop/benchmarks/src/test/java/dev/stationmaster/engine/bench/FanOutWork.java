@@ -21,8 +21,17 @@ final class FanOutWork implements Work {
     @Override
     public String what() {
         return "one publisher of 1,024 B, 4,000 in flight, and at the same time ten pull consumers without"
-                + " acknowledgements, each on a connection of its own, batches of 1,000; bare sockets on both sides,"
-                + " so that the client is not what is measured";
+                + " acknowledgements, each on a connection of its own, batches of 1,000";
+    }
+
+    @Override
+    public List<Client> clients() {
+        return Client.ALL;
+    }
+
+    @Override
+    public int warmUpSeconds() {
+        return WARM_UP_SECONDS;
     }
 
     @Override
@@ -45,24 +54,29 @@ final class FanOutWork implements Work {
         Server server = lab.shared(kind);
         int messages = lab.messages(60_000, kind);
         Map<String, Double> figures = new LinkedHashMap<>();
+        List<Driver> drivers = new ArrayList<>();
         try (Streams stream = Streams.create(server)) {
-            List<String> consumers = new ArrayList<>();
+            List<Parallel.Part> readers = new ArrayList<>();
             for (int i = 0; i < CONSUMERS; i++) {
-                consumers.add(stream.consumer("reader-" + i, false));
+                String consumer = stream.consumer("reader-" + i, false);
+                Driver reader = lab.connect(server);
+                drivers.add(reader);
+                readers.add(() -> reader.consume(consumer, messages, false, new AtomicLong()));
             }
-            Driver driver = new RawDriver();
-            Watch watch = Watch.start(server);
-            List<CompletableFuture<Void>> reading = consumers.stream()
-                    .map(consumer -> Parallel.run(
-                            () -> driver.consume(server, Streams.NAME, consumer, messages, false, new AtomicLong())))
-                    .toList();
-            driver.publish(server, Streams.SUBJECT, Streams.payload(SIZE), messages, WINDOW, new AtomicLong());
+            Driver publisher = lab.connect(server);
+            drivers.add(publisher);
+            Watch watch = Watch.start(server, drivers);
+            List<CompletableFuture<Void>> reading =
+                    readers.stream().map(Parallel::run).toList();
+            publisher.publish(SIZE, messages, WINDOW, new AtomicLong());
             for (CompletableFuture<Void> each : reading) {
                 Parallel.await(each);
             }
             long deliveries = (long) messages * CONSUMERS;
             figures.put("deliveries/s", deliveries / watch.seconds());
             watch.addCpu(figures, deliveries);
+        } finally {
+            Parallel.forEach(drivers, Driver::close);
         }
         return figures;
     }

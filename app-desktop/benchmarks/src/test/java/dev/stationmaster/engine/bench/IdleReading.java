@@ -23,7 +23,7 @@ record IdleReading(long nanos, double cpuSeconds, Map<String, Long> wakeUps, lon
         double seconds = (nanos - start.nanos) / 1e9;
         Map<String, Double> figures = new LinkedHashMap<>();
         figures.put(CPU, (cpuSeconds - start.cpuSeconds) / seconds * 100);
-        figures.put(WAKE_UPS, ProcessCounters.wakeUpsBetween(start.wakeUps, wakeUps) / seconds);
+        figures.put(WAKE_UPS, ProcessCounters.switchesBetween(start.wakeUps, wakeUps) / seconds);
         figures.put(MEMORY, memoryKilobytes / 1024.0);
         return figures;
     }

@@ -13,14 +13,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// The Java client, as a user would.
-final class JavaDriver implements Driver {
+record JavaDriver(ServerKind kind, Connection connection) implements Driver {
     private static final int BATCH = 1_000;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-
-    @Override
-    public String title() {
-        return "Java client";
-    }
 
     static Connection connect(Server server) throws Exception {
         return Nats.connect(io.nats.client.Options.builder()
@@ -32,43 +27,45 @@ final class JavaDriver implements Driver {
     }
 
     @Override
-    public void publish(Server server, String subject, byte[] payload, int count, int window, AtomicLong acknowledged)
-            throws Exception {
+    public void publish(int size, int count, int window, AtomicLong acknowledged) throws Exception {
         Semaphore free = new Semaphore(window);
         AtomicReference<Throwable> failure = new AtomicReference<>();
-        try (Connection connection = connect(server)) {
-            JetStream stream = connection.jetStream();
-            for (int i = 0; i < count; i++) {
-                free.acquire();
-                stream.publishAsync(subject, payload).whenComplete((ack, fault) -> {
-                    if (fault != null) {
-                        failure.set(fault);
-                    }
-                    acknowledged.incrementAndGet();
-                    free.release();
-                });
-            }
-            if (!free.tryAcquire(window, PATIENCE.toSeconds(), TimeUnit.SECONDS) || failure.get() != null) {
-                throw new IllegalStateException(
-                        server.kind().title() + " acknowledged " + acknowledged + " of " + count, failure.get());
-            }
+        byte[] payload = Streams.payload(size);
+        JetStream stream = connection.jetStream();
+        for (int i = 0; i < count; i++) {
+            free.acquire();
+            stream.publishAsync(Streams.SUBJECT, payload).whenComplete((ack, fault) -> {
+                if (fault != null) {
+                    failure.set(fault);
+                }
+                acknowledged.incrementAndGet();
+                free.release();
+            });
+        }
+        if (!free.tryAcquire(window, PATIENCE.toSeconds(), TimeUnit.SECONDS) || failure.get() != null) {
+            throw new IllegalStateException(
+                    kind.title() + " acknowledged " + acknowledged + " of " + count, failure.get());
         }
     }
 
     @Override
-    public void consume(
-            Server server, String stream, String consumer, int count, boolean acknowledges, AtomicLong taken)
-            throws Exception {
-        try (Connection connection = connect(server);
-                IterableConsumer messages = connection
-                        .getStreamContext(stream)
-                        .getConsumerContext(consumer)
-                        .iterate(ConsumeOptions.builder().batchSize(BATCH).build())) {
+    public double publishOneAtATime(int size, int count) throws Exception {
+        byte[] payload = Streams.payload(size);
+        JetStream stream = connection.jetStream();
+        return OneAtATimeWork.medianMicros(count, () -> stream.publish(Streams.SUBJECT, payload));
+    }
+
+    @Override
+    public void consume(String consumer, int count, boolean acknowledges, AtomicLong taken) throws Exception {
+        try (IterableConsumer messages = connection
+                .getStreamContext(Streams.NAME)
+                .getConsumerContext(consumer)
+                .iterate(ConsumeOptions.builder().batchSize(BATCH).build())) {
             for (int i = 0; i < count; i++) {
                 Message message = messages.nextMessage(PATIENCE);
                 if (message == null) {
-                    throw new IllegalStateException(server.kind().title() + " delivered " + i + " of " + count
-                            + ", then nothing for " + PATIENCE);
+                    throw new IllegalStateException(
+                            kind.title() + " delivered " + i + " of " + count + ", then nothing for " + PATIENCE);
                 }
                 if (acknowledges) {
                     message.ack();
@@ -77,5 +74,10 @@ final class JavaDriver implements Driver {
             }
             connection.flush(PATIENCE);
         }
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        connection.close();
     }
 }

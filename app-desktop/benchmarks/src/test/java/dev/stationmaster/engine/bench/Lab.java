@@ -23,6 +23,7 @@ final class Lab implements AutoCloseable {
     /// Set by that hook, after which the main thread starts no server for its next workload.
     private volatile boolean isExiting;
 
+    private Client client = Client.JNATS;
     private boolean sharesUp;
     private int stores;
     private int round;
@@ -80,10 +81,19 @@ final class Lab implements AutoCloseable {
         return seconds * Math.min(1, options.scale());
     }
 
-    /// How a work speaks to a server, unless the caller wants one client everywhere.
-    Driver driver(boolean raw) {
-        boolean bare = options.client().isEmpty() ? raw : options.client().equals("raw");
-        return bare ? new RawDriver() : new JavaDriver();
+    void use(Client chosen) {
+        client = chosen;
+    }
+
+    /// Returns once the current client has connected.
+    Driver connect(Server server) throws Exception {
+        return switch (client) {
+            case JNATS -> new JavaDriver(server.kind(), JavaDriver.connect(server));
+            case NATS_GO ->
+                new GoDriver(ClientProcess.start(
+                        options.home().resolve("target/goload").toString(), server.url()));
+            case RAW -> new RawDriver(server.connect());
+        };
     }
 
     /// The server that most workloads share.

@@ -38,6 +38,11 @@ final class LatencyWork implements Work {
     }
 
     @Override
+    public List<Client> clients() {
+        return List.of(Client.JNATS);
+    }
+
+    @Override
     public List<Bar> bars() {
         return List.of(
                 Bar.ratioAtMost("pull median µs", 4, Bar.NONE),

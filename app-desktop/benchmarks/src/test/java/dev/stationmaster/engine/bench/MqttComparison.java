@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /// Measures this broker beside a Mosquitto, both already running. benchmarks.md describes the workloads.
 ///
-/// Arguments: `subscribe|fan-out URL MOSQUITTO_URL [COUNT [PAIRS]]`.
+/// Arguments: `subscribe|fan-out|rate URL MOSQUITTO_URL [COUNT [PAIRS [PIDS PEER_PIDS]]]`.
 public final class MqttComparison {
     private static final int MESSAGE_BYTES = 128;
     private static final int BUFFER_BYTES = 16 * 1024;
@@ -26,9 +26,9 @@ public final class MqttComparison {
 
     public static void main(String[] args) throws Exception {
         if (args.length < 3
-                || args.length > 5
-                || !List.of("subscribe", "fan-out").contains(args[0])) {
-            System.err.println("Expected: subscribe|fan-out URL MOSQUITTO_URL [COUNT [PAIRS]]");
+                || args.length > 7
+                || !List.of("subscribe", "fan-out", "rate").contains(args[0])) {
+            System.err.println("Expected: subscribe|fan-out|rate URL MOSQUITTO_URL [COUNT [PAIRS [PIDS PEER_PIDS]]]");
             System.exit(2);
         }
         URI ours = URI.create(args[1]);
@@ -39,6 +39,17 @@ public final class MqttComparison {
             for (boolean isClean : List.of(true, false)) {
                 System.out.println(filters + " subscriptions of a " + (isClean ? "clean" : "persistent") + " session");
                 pairs.run("ms", () -> subscribe(ours, filters, isClean), () -> subscribe(mosquitto, filters, isClean));
+            }
+        } else if (args[0].equals("rate")) {
+            int messages = number(args, 3, 100_000, 100_000_000);
+            var ourProcesses = BrokerProcesses.parse(args, 5);
+            var theirProcesses = BrokerProcesses.parse(args, 6);
+            try (ClientProcess ourClient = startMqttJs(ours);
+                    ClientProcess theirClient = startMqttJs(mosquitto)) {
+                pairs.run(
+                        () -> ourProcesses.measure("QoS 1", messages, () -> ourClient.run(Integer.toString(messages))),
+                        () -> theirProcesses.measure(
+                                "QoS 1", messages, () -> theirClient.run(Integer.toString(messages))));
             }
         } else {
             int subscribers = number(args, 3, 1_000);
@@ -52,10 +63,19 @@ public final class MqttComparison {
         }
     }
 
+    private static ClientProcess startMqttJs(URI broker) throws IOException {
+        String script = System.getProperty("bench.home", ".") + "/app-desktop/benchmarks/src/test/load/mqtt-rate.mjs";
+        return ClientProcess.start("node", script, broker.toString(), newName());
+    }
+
     private static int number(String[] args, int index, int byDefault) {
+        return number(args, index, byDefault, 20_000);
+    }
+
+    private static int number(String[] args, int index, int byDefault, int max) {
         int value = index < args.length ? Integer.parseInt(args[index]) : byDefault;
-        if (value < 1 || value > 20_000) {
-            System.err.println("COUNT and PAIRS must be between 1 and 20000, but one is " + value);
+        if (value < 1 || value > max) {
+            System.err.println("COUNT and PAIRS must be between 1 and " + max + ", but one is " + value);
             System.exit(2);
         }
         return value;

@@ -2,7 +2,6 @@ package dev.stationmaster.engine.bench;
 
 import io.nats.client.Connection;
 import io.nats.client.Dispatcher;
-import io.nats.client.JetStream;
 import io.nats.client.Message;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -24,8 +23,18 @@ final class OneAtATimeWork implements Work {
 
     @Override
     public String what() {
-        return "publishes of 128 B one at a time; round trip: median of 10,000 core requests through the same broker"
+        return "publishes of 128 B one at a time; round trip: median of 10,000 jnats requests through the same broker"
                 + " to a responder in this process; flush: median fdatasync of 4 KiB into a preallocated file beside the stores";
+    }
+
+    @Override
+    public List<Client> clients() {
+        return List.of(Client.JNATS, Client.NATS_GO);
+    }
+
+    @Override
+    public int warmUpSeconds() {
+        return WARM_UP_SECONDS;
     }
 
     @Override
@@ -49,21 +58,21 @@ final class OneAtATimeWork implements Work {
         byte[] payload = Streams.payload(SIZE);
         Map<String, Double> figures = new LinkedHashMap<>();
         try (Streams stream = Streams.create(server);
+                Driver driver = lab.connect(server);
                 Connection connection = JavaDriver.connect(server);
                 Connection responding = JavaDriver.connect(server)) {
             double trip = roundTrip(connection, responding, payload, lab.messages(ROUND_TRIPS));
             double flush = Disk.flushMicros(lab.folder());
-            JetStream publisher = connection.jetStream();
             int messages = lab.sequentialMessages(3_000);
-            Watch watch = Watch.start(server);
-            double publish = medianMicros(messages, () -> publisher.publish(Streams.SUBJECT, payload));
+            Watch watch = Watch.start(server, List.of(driver));
+            double publish = driver.publishOneAtATime(SIZE, messages);
+            figures.put("publish µs", publish);
+            watch.addCpu(figures, messages);
             // The disk is shared with whatever else runs: before and after.
             flush = (flush + Disk.flushMicros(lab.folder())) / 2;
-            figures.put("publish µs", publish);
             figures.put("round trip µs", trip);
             figures.put("flush µs", flush);
             figures.put(TIMES, publish / (trip + flush));
-            watch.addCpu(figures, messages);
             watch.addFlushes(figures, messages);
             stream.requireStored(messages);
         }

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.bench;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 
 /// What the caller asked for.
 ///
@@ -10,7 +11,9 @@ import java.util.List;
 /// @param works names, in order; empty for all
 /// @param messages of a round, 0 for each work's own number
 /// @param scale of the works' own numbers and waits: below 1 to try whether all works
-/// @param client of the works that can use either: `jnats`, `raw`, or empty for each work's own choice
+/// @param clients each workload runs once with each of them that it can use
+/// @param warmUpSeconds empty for each workload's default
+/// @param fsyncColumn whether nats-server is also measured with `sync_interval: always`
 /// @param isLong whether recovery is measured with all that the table asks for
 /// @param speedFloors whether a missed floor of a speed fails the run
 /// @param isBare whether the shared Stationmaster is the bare broker, and not a cluster of `up`
@@ -23,7 +26,9 @@ record Options(
         int rounds,
         int messages,
         double scale,
-        String client,
+        List<Client> clients,
+        OptionalInt warmUpSeconds,
+        boolean fsyncColumn,
         boolean isLong,
         boolean speedFloors,
         boolean isBare,
@@ -40,7 +45,9 @@ record Options(
                 5,
                 0,
                 1,
-                "",
+                List.of(Client.JNATS),
+                OptionalInt.empty(),
+                true,
                 false,
                 true,
                 false,
@@ -51,7 +58,8 @@ record Options(
         List<String> rest = Arrays.asList(words).subList(1, words.length);
         for (int at = 0; at < rest.size(); at++) {
             String word = rest.get(at);
-            if (List.of("--long", "--no-speed-floors", "--bare").contains(word)) {
+            if (List.of("--long", "--no-speed-floors", "--bare", "--no-fsync-column")
+                    .contains(word)) {
                 all = all.with(word, "");
                 continue;
             }
@@ -63,25 +71,35 @@ record Options(
         return all;
     }
 
+    /// The chosen clients that the workload can use, or else its fallback.
+    List<Client> clientsOf(Work work) {
+        List<Client> usable = clients.stream().filter(work.clients()::contains).toList();
+        return usable.isEmpty() ? work.clients().stream().limit(1).toList() : usable;
+    }
+
     Path program(ServerKind kind) {
         return kind == ServerKind.OURS ? program : against;
     }
 
     private Options with(String name, String value) {
         List<String> chosen = name.equals("--work") ? List.of(value.split(",")) : works;
-        int times = name.equals("--rounds") ? number(name, value) : rounds;
-        int count = name.equals("--messages") ? number(name, value) : messages;
+        int times = name.equals("--rounds") ? number(name, value, 1) : rounds;
+        int count = name.equals("--messages") ? number(name, value, 1) : messages;
         double part = name.equals("--scale") ? Double.parseDouble(value) : scale;
-        String speaker = name.equals("--client") ? value : client;
-        if (!List.of("", "raw", "jnats").contains(speaker)) {
-            throw new IllegalArgumentException("--client " + value + " (expected: raw or jnats)");
-        }
+        List<Client> chosenClients = name.equals("--client")
+                ? Arrays.stream(value.split(",", -1))
+                        .map(Client::named)
+                        .distinct()
+                        .toList()
+                : clients;
         boolean known = List.of(
                         "--work",
                         "--rounds",
                         "--messages",
                         "--scale",
                         "--client",
+                        "--warm-up",
+                        "--no-fsync-column",
                         "--program",
                         "--against",
                         "--store",
@@ -99,21 +117,22 @@ record Options(
                 times,
                 count,
                 part,
-                speaker,
+                chosenClients,
+                name.equals("--warm-up") ? OptionalInt.of(number(name, value, 0)) : warmUpSeconds,
+                fsyncColumn && !name.equals("--no-fsync-column"),
                 isLong || name.equals("--long"),
                 speedFloors && !name.equals("--no-speed-floors"),
                 isBare || name.equals("--bare"),
-                name.equals("--fsync-delay") ? number(name, value) : fsyncDelayMillis,
+                name.equals("--fsync-delay") ? number(name, value, 1) : fsyncDelayMillis,
                 name.equals("--program") ? Path.of(value) : program,
                 name.equals("--against") ? Path.of(value) : against,
                 name.equals("--store") ? Path.of(value).toAbsolutePath() : store);
     }
 
-    private static int number(String name, String value) {
-        int number = Integer.parseInt(value);
-        if (number < 1) {
-            throw new IllegalArgumentException(name + " " + value + " (expected: 1 or more)");
+    private static int number(String name, String value, int min) {
+        if (!value.matches("\\d{1,9}") || Integer.parseInt(value) < min) {
+            throw new IllegalArgumentException(name + " " + value + " (expected: a whole number, " + min + " or more)");
         }
-        return number;
+        return Integer.parseInt(value);
     }
 }

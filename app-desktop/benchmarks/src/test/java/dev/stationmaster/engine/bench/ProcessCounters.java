@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /// Reads what processes have used from `/proc`.
 final class ProcessCounters {
@@ -31,14 +32,24 @@ final class ProcessCounters {
 
     /// Returns the voluntary context switches of each thread, by its ID.
     static Map<String, Long> wakeUps(List<ProcessHandle> processes) throws IOException {
+        return sumByThread(processes, line -> line.startsWith("voluntary_ctxt_switches:"));
+    }
+
+    /// The same with the involuntary ones.
+    static Map<String, Long> contextSwitches(List<ProcessHandle> processes) throws IOException {
+        return sumByThread(processes, line -> line.contains("voluntary_ctxt_switches:"));
+    }
+
+    private static Map<String, Long> sumByThread(List<ProcessHandle> processes, Predicate<String> isCounted)
+            throws IOException {
         Map<String, Long> counts = new HashMap<>();
         for (ProcessHandle process : processes) {
             Path tasks = directoryOf(process).resolve("task");
             String[] threads = tasks.toFile().list();
             for (String thread : threads == null ? new String[0] : threads) {
                 for (String line : linesUnlessEnded(tasks.resolve(thread).resolve("status"))) {
-                    if (line.startsWith("voluntary_ctxt_switches:")) {
-                        counts.put(thread, Long.parseLong(line.replaceAll("\\D", "")));
+                    if (isCounted.test(line)) {
+                        counts.merge(thread, Long.parseLong(line.replaceAll("\\D", "")), Long::sum);
                     }
                 }
             }
@@ -46,8 +57,8 @@ final class ProcessCounters {
         return counts;
     }
 
-    /// The wake-ups between two readings. Those of a thread that ended in between are unknown.
-    static long wakeUpsBetween(Map<String, Long> before, Map<String, Long> after) {
+    /// The context switches between two readings. Those of a thread that ended in between are unknown.
+    static long switchesBetween(Map<String, Long> before, Map<String, Long> after) {
         return after.entrySet().stream()
                 .mapToLong(thread -> thread.getValue() - before.getOrDefault(thread.getKey(), 0L))
                 .sum();

@@ -53,7 +53,7 @@ record ProtocolWork(String name, String protocol, String label, Load load) imple
 
     @Override
     public String what() {
-        return label + ": publishes of 128 B, 1,000 in flight, one connection";
+        return label + ": publishes of 128 B, 1,000 in flight, one connection, with the client of ./bench protocol";
     }
 
     @Override

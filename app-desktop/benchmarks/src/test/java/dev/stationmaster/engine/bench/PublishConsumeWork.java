@@ -29,6 +29,16 @@ final class PublishConsumeWork implements Work {
     }
 
     @Override
+    public List<Client> clients() {
+        return List.of(Client.JNATS, Client.RAW);
+    }
+
+    @Override
+    public int warmUpSeconds() {
+        return WARM_UP_SECONDS;
+    }
+
+    @Override
     public List<Bar> bars() {
         return List.of(
                 Bar.ratioAtLeast("consumed/s", 1.5, 2.5),
@@ -43,14 +53,14 @@ final class PublishConsumeWork implements Work {
         AtomicLong acknowledged = new AtomicLong();
         AtomicLong taken = new AtomicLong();
         Map<String, Double> figures = new LinkedHashMap<>();
-        try (Streams stream = Streams.create(server)) {
+        try (Streams stream = Streams.create(server);
+                Driver publisher = lab.connect(server);
+                Driver reader = lab.connect(server)) {
             String consumer = stream.consumer("puller", true);
-            Driver driver = lab.driver(true);
             Watch watch = Watch.start(server);
-            CompletableFuture<Void> consuming =
-                    Parallel.run(() -> driver.consume(server, Streams.NAME, consumer, messages, true, taken));
-            CompletableFuture<Void> publishing = Parallel.run(() ->
-                    driver.publish(server, Streams.SUBJECT, Streams.payload(SIZE), messages, WINDOW, acknowledged));
+            CompletableFuture<Void> consuming = Parallel.run(() -> reader.consume(consumer, messages, true, taken));
+            CompletableFuture<Void> publishing =
+                    Parallel.run(() -> publisher.publish(SIZE, messages, WINDOW, acknowledged));
             List<Long> lags = new ArrayList<>();
             while (!publishing.isDone() && !consuming.isCompletedExceptionally()) {
                 lags.add(Math.max(0, acknowledged.get() - taken.get()));

@@ -9,7 +9,6 @@ import java.util.concurrent.atomic.AtomicLong;
 record PublishWork(String name, int size, int ownMessages, int replicas, boolean inMegabytes, List<Bar> bars)
         implements Work {
     private static final int WINDOW = 4_000;
-    private static final String CPU = "server CPU s/million";
 
     static PublishWork small(String name, int size, int messages) {
         return new PublishWork(
@@ -18,7 +17,7 @@ record PublishWork(String name, int size, int ownMessages, int replicas, boolean
                 messages,
                 1,
                 false,
-                List.of(Bar.ratioAtLeast("messages/s", 0.9, 1.2), Bar.ratioAtMost(CPU, 1.2, 0.9)));
+                List.of(Bar.ratioAtLeast("messages/s", 0.9, 1.5), Bar.ratioAtMost(Watch.SERVER_CPU, 1.2, 0.9)));
     }
 
     static PublishWork large(String name, int size, int messages) {
@@ -32,6 +31,16 @@ record PublishWork(String name, int size, int ownMessages, int replicas, boolean
     @Override
     public String what() {
         return String.format("publishes of %,d B, %,d in flight, one connection, replicas: %d", size, WINDOW, replicas);
+    }
+
+    @Override
+    public List<Client> clients() {
+        return Client.ALL;
+    }
+
+    @Override
+    public int warmUpSeconds() {
+        return WARM_UP_SECONDS;
     }
 
     @Override
@@ -53,10 +62,10 @@ record PublishWork(String name, int size, int ownMessages, int replicas, boolean
         // With replicas, nats-server shares one fsync among many messages.
         int messages = replicas == 1 ? lab.messages(ownMessages, kind) : lab.messages(ownMessages);
         Map<String, Double> figures = new LinkedHashMap<>();
-        try (Streams stream = Streams.create(server)) {
-            Watch watch = Watch.start(server);
-            lab.driver(true)
-                    .publish(server, Streams.SUBJECT, Streams.payload(size), messages, WINDOW, new AtomicLong());
+        try (Streams stream = Streams.create(server);
+                Driver driver = lab.connect(server)) {
+            Watch watch = Watch.start(server, List.of(driver));
+            driver.publish(size, messages, WINDOW, new AtomicLong());
             double rate = messages / watch.seconds();
             figures.put(inMegabytes ? "MB/s" : "messages/s", inMegabytes ? rate * size / 1e6 : rate);
             watch.addCpu(figures, messages);

@@ -21,9 +21,18 @@ final class PullAckWork implements Work {
     }
 
     @Override
+    public List<Client> clients() {
+        return Client.ALL;
+    }
+
+    @Override
+    public int warmUpSeconds() {
+        return WARM_UP_SECONDS;
+    }
+
+    @Override
     public List<Bar> bars() {
-        return List.of(
-                Bar.ratioAtLeast("messages/s", 1.0, 1.3), Bar.ratioAtMost("server CPU s/million", Bar.NONE, 0.7));
+        return List.of(Bar.ratioAtLeast("messages/s", 1.0, 1.5), Bar.ratioAtMost(Watch.SERVER_CPU, Bar.NONE, 0.7));
     }
 
     @Override
@@ -41,11 +50,12 @@ final class PullAckWork implements Work {
         Server server = lab.shared(kind);
         int messages = lab.messages(200_000, kind);
         Map<String, Double> figures = new LinkedHashMap<>();
-        try (Streams stream = Streams.create(server)) {
-            new RawDriver().publish(server, Streams.SUBJECT, Streams.payload(SIZE), messages, WINDOW, new AtomicLong());
+        try (Streams stream = Streams.create(server);
+                Driver driver = lab.connect(server)) {
+            RawDriver.fill(server, SIZE, messages, WINDOW);
             String consumer = stream.consumer("puller", true);
-            Watch watch = Watch.start(server);
-            lab.driver(true).consume(server, Streams.NAME, consumer, messages, true, new AtomicLong());
+            Watch watch = Watch.start(server, List.of(driver));
+            driver.consume(consumer, messages, true, new AtomicLong());
             figures.put("messages/s", messages / watch.seconds());
             watch.addCpu(figures, messages);
             stream.requireSettled(consumer);

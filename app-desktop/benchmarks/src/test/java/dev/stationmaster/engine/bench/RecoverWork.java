@@ -6,7 +6,6 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 
 /// A full store, a kill, and the time until it stores again. The store grows over the rounds by a hundredth each, so
 /// that there is always something that no checkpoint has.
@@ -71,7 +70,7 @@ final class RecoverWork implements Work {
             if (store.messages() == 0) {
                 Streams.createAndKeep(server);
             }
-            new RawDriver().publish(server, Streams.SUBJECT, Streams.payload(SIZE), more, WINDOW, new AtomicLong());
+            RawDriver.fill(server, SIZE, more, WINDOW);
             return store.messages() + more;
         } finally {
             server.kill();

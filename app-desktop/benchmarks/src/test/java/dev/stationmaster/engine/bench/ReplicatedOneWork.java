@@ -1,7 +1,5 @@
 package dev.stationmaster.engine.bench;
 
-import io.nats.client.Connection;
-import io.nats.client.JetStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +7,6 @@ import java.util.Map;
 /// One publish at a time to a stream with three replicas.
 final class ReplicatedOneWork implements Work {
     private static final int SIZE = 128;
-    private static final double WARM_UP_SECONDS = 40;
 
     @Override
     public String name() {
@@ -18,7 +15,17 @@ final class ReplicatedOneWork implements Work {
 
     @Override
     public String what() {
-        return "publishes of 128 B one at a time to the leader of three replicas; 40 s of the same load follow the cold round";
+        return "publishes of 128 B one at a time to the leader of three replicas";
+    }
+
+    @Override
+    public List<Client> clients() {
+        return List.of(Client.JNATS, Client.NATS_GO);
+    }
+
+    @Override
+    public int warmUpSeconds() {
+        return 40;
     }
 
     @Override
@@ -39,23 +46,12 @@ final class ReplicatedOneWork implements Work {
     @Override
     public Map<String, Double> round(Lab lab, ServerKind kind) throws Exception {
         Server server = lab.shared(kind, 3);
-        byte[] payload = Streams.payload(SIZE);
         Map<String, Double> figures = new LinkedHashMap<>();
         try (Streams _ = Streams.create(server);
-                Connection connection = JavaDriver.connect(server)) {
-            JetStream publisher = connection.jetStream();
-            // Only a JVM compiles code while it runs.
-            boolean warmsUp = lab.isFirstWarmRound()
-                    && ServerKind.isStationmaster(lab.options().program(kind));
-            double seconds = lab.scaled(WARM_UP_SECONDS);
-            for (Watch warmUp = Watch.start(server); warmsUp && warmUp.seconds() < seconds; ) {
-                publisher.publish(Streams.SUBJECT, payload);
-            }
+                Driver driver = lab.connect(server)) {
             int messages = lab.sequentialMessages(2_000);
-            Watch watch = Watch.start(server);
-            figures.put(
-                    "publish µs",
-                    OneAtATimeWork.medianMicros(messages, () -> publisher.publish(Streams.SUBJECT, payload)));
+            Watch watch = Watch.start(server, List.of(driver));
+            figures.put("publish µs", driver.publishOneAtATime(SIZE, messages));
             watch.addCpu(figures, messages);
         }
         return figures;

@@ -37,7 +37,7 @@ final class Report {
         }
     }
 
-    void print(Work work, Rounds rounds) {
+    void print(Work work, String suffix, Rounds rounds) {
         out.printf(
                 ROW,
                 "",
@@ -67,7 +67,7 @@ final class Report {
                 if (!bar.floorHolds(measured)) {
                     boolean enforced = speedFloors || !bar.isSpeed() || Double.isNaN(measured);
                     failed |= enforced;
-                    missed.add(work.name() + ", " + figure + ": " + Figures.text(measured) + ", floor "
+                    missed.add(work.name() + suffix + ", " + figure + ": " + Figures.text(measured) + ", floor "
                             + bar.text(bar.floor()) + (enforced ? "" : " (not enforced)"));
                 }
             }

@@ -25,7 +25,7 @@ class ReportTest {
         Report.Rounds rounds = new Report.Rounds();
         rounds.add(ServerKind.OURS, Map.of("ready, s", readySeconds, "acknowledged and lost", lost));
 
-        report.print(new RecoverWork(), rounds);
+        report.print(new RecoverWork(), "", rounds);
 
         assertThat(report.allHold()).isEqualTo(passes);
         assertThat(output.toString(UTF_8)).contains(text);

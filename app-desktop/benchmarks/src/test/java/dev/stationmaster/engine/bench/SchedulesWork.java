@@ -33,6 +33,11 @@ final class SchedulesWork implements Work {
     }
 
     @Override
+    public List<Client> clients() {
+        return List.of(Client.JNATS);
+    }
+
+    @Override
     public List<Bar> bars() {
         return List.of(Bar.atMost("latest ms", Bar.NONE, 100));
     }

@@ -26,6 +26,11 @@ final class StreamsWork implements Work {
     }
 
     @Override
+    public List<Client> clients() {
+        return List.of(Client.JNATS);
+    }
+
+    @Override
     public List<Bar> bars() {
         return List.of(
                 Bar.ratioAtMost("creation, median ms", 3, 1),

@@ -21,21 +21,24 @@ final class Summary {
         this.reference = reference;
     }
 
-    void add(Work work, Report.Rounds cold, Report.Rounds warm) {
+    /// @param suffix names the client after each label
+    void add(Work work, String suffix, Report.Rounds cold, Report.Rounds warm) {
         for (Headline headline : work.headlines()) {
             List<Double> ours = warm.of(ServerKind.OURS, headline.figure());
             List<Double> theirs = warm.of(ServerKind.REFERENCE, headline.figure());
             double ratio = Figures.median(ours) / Figures.median(theirs);
             rows.add(String.join(
                     " | ",
-                    headline.label(),
+                    headline.label() + suffix,
                     cell(ours),
                     cell(cold.of(ServerKind.OURS, headline.figure())),
                     cell(theirs),
                     cell(warm.of(ServerKind.REFERENCE_FSYNC, headline.figure())),
-                    Figures.text(ratio)));
+                    Figures.text(ratio),
+                    cpu(warm, ServerKind.OURS),
+                    cpu(warm, ServerKind.REFERENCE)));
             if (headline.isHigherBetter() ? ratio < 1 : ratio > 1) {
-                losses.add(headline.label() + (overlap(ours, theirs) ? "; the ranges overlap" : ""));
+                losses.add(headline.label() + suffix + (overlap(ours, theirs) ? "; the ranges overlap" : ""));
             }
         }
     }
@@ -44,19 +47,26 @@ final class Summary {
         if (rows.isEmpty()) {
             return;
         }
-        out.printf("%n| workload | Stationmaster | cold | %s | with fsync | ratio |%n", reference);
-        out.println("| --- | --- | --- | --- | --- | --- |");
+        out.printf(
+                "%n| workload | Stationmaster | cold | %s | with fsync | ratio | our CPU (µs/message) | their CPU (µs/message) |%n",
+                reference);
+        out.println("| --- | --- | --- | --- | --- | --- | --- | --- |");
         rows.forEach(row -> out.println("| " + row + " |"));
         out.printf("%nRows in which %s leads:%s%n", reference, losses.isEmpty() ? " none" : "");
         losses.forEach(loss -> out.println("- " + loss));
+    }
+
+    private static String cpu(Report.Rounds rounds, ServerKind kind) {
+        return Figures.text(Figures.median(rounds.of(kind, Watch.SERVER_CPU)));
     }
 
     private static boolean overlap(List<Double> first, List<Double> second) {
         return Collections.min(first) <= Collections.max(second) && Collections.min(second) <= Collections.max(first);
     }
 
-    private static String cell(List<Double> values) {
-        if (values.isEmpty()) {
+    /// The median and the range.
+    static String cell(List<Double> values) {
+        if (values.isEmpty() || !values.stream().allMatch(Double::isFinite)) {
             return "-";
         }
         String median = rounded(Figures.median(values));

@@ -18,7 +18,7 @@ class SummaryTest {
 
         assertThat(printed())
                 .contains(
-                        "| publish 128 B (messages/s) | 244,000 (152,000 to 253,000) | 10,000 | 100,000 | - | 2.44 |",
+                        "| publish 128 B (messages/s) | 244,000 (152,000 to 253,000) | 10,000 | 100,000 | - | 2.44 | - | - |",
                         "Rows in which nats-server leads: none");
     }
 
@@ -43,8 +43,20 @@ class SummaryTest {
 
         assertThat(printed())
                 .contains(
-                        "| MQTT with QoS 1 (messages/s) | 300 | 200 | - | - | - |",
+                        "| MQTT with QoS 1 (messages/s) | 300 | 200 | - | - | - | - | - |",
                         "Rows in which nats-server leads: none");
+    }
+
+    @Test
+    void aRowNamesItsClientAndTheCpuTimeOfBothServers() {
+        Report.Rounds warm = new Report.Rounds();
+        warm.add(ServerKind.OURS, Map.of("messages/s", 300.0, Watch.SERVER_CPU, 2.5));
+        warm.add(ServerKind.REFERENCE, Map.of("messages/s", 200.0, Watch.SERVER_CPU, 4.0));
+
+        summary.add(Table.all().getFirst(), ", nats.go", new Report.Rounds(), warm);
+
+        assertThat(printed())
+                .contains("| publish 128 B (messages/s), nats.go | 300 | - | 200 | - | 1.50 | 2.50 | 4.00 |");
     }
 
     /// The first value of each side is the cold round.
@@ -56,7 +68,7 @@ class SummaryTest {
                 (round == 0 ? cold : warm).add(kind, Map.of(figure, values.get(round)));
             }
         });
-        summary.add(Table.chosen(List.of(workload)).getFirst(), cold, warm);
+        summary.add(Table.chosen(List.of(workload)).getFirst(), "", cold, warm);
     }
 
     private List<String> printed() {

@@ -5,28 +5,45 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
-/// Time and CPU from its start on: of the server's processes and of this one.
+/// Time and CPU from its start on: of the server's processes and of the clients.
 final class Watch {
+    static final String SERVER_CPU = "server CPU µs/message";
+
     private static final OperatingSystemMXBean SELF = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 
     private final Server server;
     private final double flushes;
     private final double serverCpu;
-    private final long clientCpuNanos;
+    private final Map<String, Long> switches;
+    private final List<ProcessHandle> clients;
+    private final double clientCpu;
     private final long startNanos;
 
-    private Watch(Server server) throws IOException {
+    private Watch(Server server, List<ProcessHandle> clients) throws IOException {
         this.server = server;
         this.flushes = server.flushes();
+        this.clients = clients;
+        this.switches = ProcessCounters.contextSwitches(server.processes());
         this.serverCpu = server.cpuSeconds();
-        this.clientCpuNanos = SELF.getProcessCpuTime();
+        this.clientCpu = clientCpuSeconds();
         this.startNanos = System.nanoTime();
     }
 
     static Watch start(Server server) throws IOException {
-        return new Watch(server);
+        return start(server, List.of());
+    }
+
+    static Watch start(Server server, List<Driver> drivers) throws IOException {
+        return new Watch(
+                server,
+                drivers.stream().flatMap(driver -> driver.process().stream()).toList());
+    }
+
+    private double clientCpuSeconds() throws IOException {
+        return clients.isEmpty() ? SELF.getProcessCpuTime() / 1e9 : ProcessCounters.cpuSeconds(clients);
     }
 
     /// How long a hypervisor has kept this machine's runnable CPUs waiting, in total.
@@ -39,10 +56,14 @@ final class Watch {
         return (System.nanoTime() - startNanos) / 1e9;
     }
 
-    /// Adds what a million messages cost on both sides.
+    /// Adds what a message costs on both sides.
     void addCpu(Map<String, Double> figures, long messages) throws IOException {
-        figures.put("server CPU s/million", (server.cpuSeconds() - serverCpu) / messages * 1e6);
-        figures.put("client CPU s/million", (SELF.getProcessCpuTime() - clientCpuNanos) / 1e9 / messages * 1e6);
+        double clientSeconds = clientCpuSeconds() - clientCpu;
+        figures.put(SERVER_CPU, (server.cpuSeconds() - serverCpu) / messages * 1e6);
+        figures.put("client CPU µs/message", clientSeconds / messages * 1e6);
+        double switched =
+                ProcessCounters.switchesBetween(switches, ProcessCounters.contextSwitches(server.processes()));
+        figures.put("context switches/message", switched / messages);
     }
 
     /// Adds how often the server flushed, where it counts that, beside its acknowledgements.

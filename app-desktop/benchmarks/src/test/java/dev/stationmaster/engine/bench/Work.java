@@ -5,6 +5,9 @@ import java.util.Map;
 
 /// What is done to both servers in turn, and what must come out.
 interface Work {
+    /// About as long as a JVM compiles under a new load.
+    int WARM_UP_SECONDS = 15;
+
     /// As chosen by `--work`.
     String name();
 
@@ -17,6 +20,16 @@ interface Work {
     /// The figures for the summary.
     default List<Headline> headlines() {
         return List.of();
+    }
+
+    /// The clients that it can use; the first is the fallback. Empty if it does not measure through a NATS client.
+    default List<Client> clients() {
+        return List.of();
+    }
+
+    /// How long unmeasured rounds follow the cold one by default. With 0, `--warm-up` does not apply.
+    default int warmUpSeconds() {
+        return 0;
     }
 
     /// Called once, before the first round.
