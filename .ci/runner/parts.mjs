@@ -96,7 +96,7 @@ export const PARTS = [
   { name: "wine", commands: { build: "./stationmaster --version", trial: "installers/windows/try-wine" }, tools: ["wine-host"], needsRoot: true },
   {
     name: "benchmarks",
-    commands: { compare: "./bench broker compare --long --rounds 1 --no-speed-floors", idle: "./bench broker idle" },
+    commands: { compare: "./bench broker compare --long --rounds 1 --warm-up 0 --no-speed-floors", idle: "./bench broker idle" },
     tools: ["nats-server"],
   },
 ];
