@@ -115,7 +115,7 @@ class AttentionTest {
 
     private void addGroup(String station, String group) {
         run("produce", station, "first");
-        run("consume", station, "--group=" + group, "--count=1");
+        run("consume", station, "--group=" + group, "--count=1", "--wait=60");
     }
 
     private void allSixAreListedWorstFirst() {

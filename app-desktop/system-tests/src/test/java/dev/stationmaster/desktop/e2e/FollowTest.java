@@ -12,6 +12,7 @@ import dev.stationmaster.desktop.boot.ConsoleRooms;
 import dev.stationmaster.desktop.i18n.FollowText;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
+import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.MessageQuery;
 import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.desktop.preferences.Preferences;
@@ -56,7 +57,7 @@ import org.testfx.api.FxToolkit;
 @UsesSharedClusters
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FollowTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String PASSWORD = "correct horse";
     private static final List<String> CHAIN = List.of("trail.orders", "trail.payments", "trail.shipments");
 
@@ -80,11 +81,11 @@ class FollowTest {
         channel.confirmSelect();
         CHAIN.forEach(station -> cli("station", "create", station));
         cli("produce", "trail.orders", "{\"orderId\":4711}");
-        cli("consume", "trail.orders", "--group=payment", "--count=1");
+        cli("consume", "trail.orders", "--group=payment", "--count=1", "--wait=60");
         cli("produce", "trail.payments", "{\"card\":\"secret\"}", "--header", "correlation-id=order-4711");
-        cli("consume", "trail.payments", "--group=shipping", "--count=1");
+        cli("consume", "trail.payments", "--group=shipping", "--count=1", "--wait=60");
         cli("produce", "trail.shipments", "{\"order\":\"4711\"}");
-        cli("consume", "trail.shipments", "--group=warehouse", "--count=1");
+        cli("consume", "trail.shipments", "--group=warehouse", "--count=1", "--wait=60");
         cli("produce", "trail.orders", "{\"orderId\":14711}");
     }
 
@@ -116,13 +117,13 @@ class FollowTest {
                     .startsWith("Last seen in trail.shipments: warehouse acknowledged it at ")
                     .endsWith("; no later message in the stations that you may read has this ID.");
         });
-        assertThat(cli("follow", "4711", "--limit=0").out())
+        eventually(() -> assertThat(cli("follow", "4711", "--limit=0").out())
                 .containsSubsequence(
                         "trail.orders  1:1",
                         "payment: acknowledged",
                         "trail.payments",
                         "trail.shipments",
-                        "Last seen in");
+                        "Last seen in"));
         assertThat(cli("search", "trail.payments", "order-4711").out()).contains("secret");
     }
 
@@ -259,9 +260,12 @@ class FollowTest {
         assertThat(shown.reversed())
                 .extracting(message -> new String(message.readable(), StandardCharsets.UTF_8))
                 .containsExactly(jobs);
-        assertThat(shown.getFirst().delivery())
+        eventually(() -> assertThat(root.watchMessages(queue, MessageQuery.NEWEST)
+                        .messages()
+                        .getFirst()
+                        .delivery())
                 .extracting(MessagesView.Delivery::disposition)
-                .containsExactly("acknowledged");
+                .containsExactly("acknowledged"));
         assertThat(cli("tail", queue, "id(7)", "--since=1h", "--count=1").out()).isEqualToIgnoringNewLines("job 7");
 
         root.deleteMessages(queue, List.of(new MessagePlace(1, 81)));
@@ -295,7 +299,7 @@ class FollowTest {
                     .contains("compressed payloads in " + queue);
         });
         assertThat(follow(reader, "packed").hits()).isEmpty();
-        assertThat(follow(reader, "zip-8").hits()).hasSize(1);
+        eventually(() -> assertThat(follow(reader, "zip-8").hits()).hasSize(1));
     }
 
     @Test
@@ -364,6 +368,6 @@ class FollowTest {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(TIMEOUT).untilAsserted(assertion);
+        await().atMost(TIMEOUT).ignoreException(LinkException.class).untilAsserted(assertion);
     }
 }

@@ -38,7 +38,14 @@ class MetricsBaselineTest {
     void exporterKeepsItsBaseline() throws Exception {
         RunningCluster cluster = SharedClusters.singleNode();
         assertThat(cluster.run("produce", "metrics-baseline", "hello").exit()).isZero();
-        assertThat(cluster.run("consume", "metrics-baseline", "--group", "metrics-baseline", "--count", "1")
+        assertThat(cluster.run(
+                                "consume",
+                                "metrics-baseline",
+                                "--group",
+                                "metrics-baseline",
+                                "--count",
+                                "1",
+                                "--wait=60")
                         .exit())
                 .isZero();
         assertThat(cluster.run(

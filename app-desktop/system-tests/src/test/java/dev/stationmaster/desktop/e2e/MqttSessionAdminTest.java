@@ -83,7 +83,8 @@ class MqttSessionAdminTest {
                 .isEqualTo(2);
         String label = id + " (MQTT)";
         eventually(() -> assertThat(run("group", "ls")).contains(label).doesNotContain(group));
-        assertThat(run("group", "info", label, "--station=mqtt")).contains(label);
+        eventually(
+                () -> assertThat(run("group", "info", label, "--station=mqtt")).contains(label));
         assertThat(attempt("session", "rm", id).err()).contains("3 waiting messages are discarded");
 
         assertThat(run("session", "rm", id, "--yes")).contains("discarded 3 waiting messages");

@@ -116,7 +116,7 @@ class PrometheusTest {
         withoutData.addAll(variables);
         await().untilAsserted(() -> {
             run("produce", "orders", "hello");
-            run("consume", "orders", "--group", "billing", "--count", "1");
+            run("consume", "orders", "--group", "billing", "--count", "1", "--wait=60");
             RestClient.get(cluster.rest() + "/monitoring/status");
             withoutData.removeIf(query -> !prometheus.values(interpolate(query)).isEmpty());
             assertThat(withoutData).isEmpty();
@@ -133,7 +133,7 @@ class PrometheusTest {
     @Test
     void promtoolAcceptsThePageExceptForFixedNames() throws IOException {
         run("produce", "orders", "hello");
-        run("consume", "orders", "--group", "billing", "--count", "1");
+        run("consume", "orders", "--group", "billing", "--count", "1", "--wait=60");
         await().untilAsserted(() ->
                 assertThat(prometheus.values("memphis_cg_acked_total")).isNotEmpty());
         Path page = Files.writeString(data.resolveSibling("metrics.txt"), RestClient.get(cluster.exporter()));

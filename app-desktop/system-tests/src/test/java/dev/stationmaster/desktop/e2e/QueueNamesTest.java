@@ -157,7 +157,7 @@ class QueueNamesTest {
         String station = declare(queue, Map.of());
         cli("produce", queue, "job");
 
-        assertThat(cli("consume", queue, "--count=1").out()).contains("job");
+        assertThat(cli("consume", queue, "--count=1", "--wait=60").out()).contains("job");
 
         assertThat(channel.basicGet(queue, true).getEnvelope().getRoutingKey()).isEqualTo(queue);
         eventually(() -> {

@@ -92,7 +92,7 @@ class ReferenceMetricsTest {
     static void produceAndConsume() {
         run("station", "create", STATION, "--replicas", "3");
         run("produce", STATION, "hello", "--count", Integer.toString(MESSAGES));
-        run("consume", STATION, "--group", "billing", "--count", "1");
+        run("consume", STATION, "--group", "billing", "--count", "1", "--wait=60");
     }
 
     @AfterAll

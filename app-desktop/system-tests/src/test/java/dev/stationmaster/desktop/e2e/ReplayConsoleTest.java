@@ -134,6 +134,8 @@ class ReplayConsoleTest {
             assertThat(robot.lookup("No dead letters.").tryQuery()).isEmpty();
 
             go(robot, Place.Messages.newest("clicked-dead"));
+            // The note moves the buttons when it appears.
+            find(robot, "#messages-queue", Node::isVisible);
             TableView<?> messages =
                     find(robot, "#messages-table", table -> !table.getItems().isEmpty());
             robot.interact(() -> messages.getSelectionModel().selectFirst());

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
+import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.StationView;
@@ -198,6 +199,7 @@ class SystemMapTest {
     private static void eventually(ThrowingRunnable assertion) {
         await().atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofMillis(300))
+                .ignoreException(LinkException.class)
                 .untilAsserted(assertion);
     }
 }

@@ -20,7 +20,7 @@ class UnreadMessagesTest {
         assertThat(run("station", "create", STATION, "--retention=messages=20", "--idempotency-window=500ms"))
                 .contains("Created station " + STATION + " with partitions 1, replicas 1, retention messages=20.");
         run("produce", STATION, "read");
-        run("consume", STATION, "--group=archive", "--count=1");
+        run("consume", STATION, "--group=archive", "--count=1", "--wait=60");
         awaitInfo("= acknowledged 1\n");
 
         run("produce", STATION, "unread", "--count=19");

@@ -65,12 +65,14 @@ class PublishersTest {
     @Test
     void whoPublishesNoMoreIsIdle() {
         publish(7, "import", 1, 50, 5);
+        long startMillis = System.currentTimeMillis();
         long last = named("import").lastMillis();
         now += 7 * SECOND;
         assertThat(named("import").perSecond().get(1)).isZero();
         now += 60 * SECOND;
         assertThat(named("import").connections()).isZero();
-        assertThat(last - named("import").lastMillis()).isCloseTo(67_000, within(1_000L));
+        long shift = last - named("import").lastMillis();
+        assertThat(shift).isCloseTo(67_000, within(System.currentTimeMillis() - startMillis + 1));
     }
 
     @Test

@@ -105,6 +105,7 @@ class ProtocolPairsTest {
         ConnectionFactory factory = new ConnectionFactory();
         factory.setPort(cluster.config(1).protocols().amqp());
         factory.setHost("127.0.0.1");
+        factory.setHandshakeTimeout((int) TIMEOUT.toMillis());
         factory.setUsername(ProtocolCluster.ROOT);
         factory.setPassword(ProtocolCluster.PASSWORD);
         try (Connection amqp = factory.newConnection();

@@ -42,6 +42,8 @@ class DeadLetterHoldTest {
 
                 cluster.resend(deadLetter(cluster));
                 settle(client, "ann-1", Settlement.ACK);
+                await().atMost(TIMEOUT)
+                        .until(() -> cluster.deadLetters("orders").isEmpty());
                 settle(client, "ann-2", Settlement.GIVE_UP);
 
                 cluster.stores()
@@ -86,7 +88,13 @@ class DeadLetterHoldTest {
                 client.publish("orders/ann", "first");
                 settle(client, "first", Settlement.GIVE_UP);
                 for (int n = 0; n < KeyOrderStatus.LOOK_AHEAD_MAX + 1_000; n++) {
-                    cluster.nats().publish("orders$1.final.ann", ("later-" + n).getBytes(StandardCharsets.UTF_8));
+                    byte[] payload = ("later-" + n).getBytes(StandardCharsets.UTF_8);
+                    if (n % 2_000 == 0) {
+                        // Bounds the queue, so that no publish times out in it.
+                        cluster.nats().jetStream().publish("orders$1.final.ann", payload);
+                    } else {
+                        cluster.nats().publish("orders$1.final.ann", payload);
+                    }
                 }
                 cluster.nats().flush(TIMEOUT);
                 cluster.nats().jetStream().publish("orders$1.final.ann", new byte[1]);
