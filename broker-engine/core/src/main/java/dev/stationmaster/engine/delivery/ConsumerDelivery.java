@@ -482,7 +482,9 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         }
         AckReply reply = order.onReply(subject, sent);
         lastActiveTicks = context.ticker();
-        boolean mayFreeDelivery = config.maxAckPending() > 0 || isAtRetryLimit();
+        // In stream order, nothing can be delivered before the read ends.
+        boolean awaitsRead = messages.isPending() && order instanceof SequenceOrder;
+        boolean mayFreeDelivery = !awaitsRead && (config.maxAckPending() > 0 || isAtRetryLimit());
         boolean known = isKnown(sequence);
         DeliveryState.Entry entry = state.entry(sequence);
         Reader reader = readers.of(from);

@@ -357,7 +357,8 @@ public final class DeliveryState {
 
     @Nullable
     Entry entry(long sequence) {
-        return pending.get(sequence);
+        // A first delivery asks several times, and each lookup would box the sequence.
+        return sequence > deliveredStream ? null : pending.get(sequence);
     }
 
     /// Lowest sequence that is due again, 0 when there is none.
@@ -367,7 +368,7 @@ public final class DeliveryState {
 
     /// How often it will have been delivered after the next delivery.
     int nextDeliveries(long sequence) {
-        Entry entry = pending.get(sequence);
+        Entry entry = entry(sequence);
         return entry == null ? 1 : entry.deliveries + 1;
     }
 
@@ -427,7 +428,7 @@ public final class DeliveryState {
     /// @param sent false when the delivery itself still waits for its record; [#sent] follows
     void delivered(long sequence, long nowTicks, @Nullable Reader reader, boolean sent) {
         deliveredConsumer++;
-        Entry entry = pending.get(sequence);
+        Entry entry = entry(sequence);
         if (entry == null) {
             deliveredStream = Math.max(deliveredStream, sequence);
             draft.delivered(sequence, 1);

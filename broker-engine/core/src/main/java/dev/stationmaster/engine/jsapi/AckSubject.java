@@ -60,10 +60,8 @@ public record AckSubject(String stream, String consumer, int deliveries, long se
 
     private static int tokens(String subject) {
         int tokens = 1;
-        for (int i = PREFIX.length(); i < subject.length(); i++) {
-            if (subject.charAt(i) == '.') {
-                tokens++;
-            }
+        for (int dot = subject.indexOf('.', PREFIX.length()); dot >= 0; dot = subject.indexOf('.', dot + 1)) {
+            tokens++;
         }
         return tokens;
     }

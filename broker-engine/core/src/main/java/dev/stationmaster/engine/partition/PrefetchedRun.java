@@ -20,16 +20,23 @@ final class PrefetchedRun {
         this.requested = range.first();
         this.payloadBytesMax = range.payloadBytesMax();
         this.records = range.isAscending() ? records : records.reversed();
-        this.sequences = this.records.stream()
-                .mapToLong(head -> head.record().sequence())
-                .toArray();
-        this.heapBytes =
-                OWN_BYTES + records.stream().mapToLong(RecordHead::heapBytes).sum();
+        this.sequences = new long[records.size()];
+        long bytes = OWN_BYTES;
+        for (int i = 0; i < sequences.length; i++) {
+            RecordHead head = this.records.get(i);
+            sequences[i] = head.record().sequence();
+            bytes += head.heapBytes();
+        }
+        this.heapBytes = bytes;
     }
 
     @Nullable
     RecordHead find(long sequence) {
-        int index = Arrays.binarySearch(sequences, sequence);
+        if (sequences.length == 0 || sequence < lowestSequence() || sequence > highestSequence()) {
+            return null;
+        }
+        boolean hasGaps = highestSequence() - lowestSequence() >= sequences.length;
+        int index = hasGaps ? Arrays.binarySearch(sequences, sequence) : (int) (sequence - lowestSequence());
         return index < 0 ? null : records.get(index);
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///                      (lock)          (event loop only)  (≤ high-water mark)
 /// ```
 /// The first `put` into an empty outbox asks the event loop for one drain; what gathers until then, or while one runs,
-/// leaves with it in a few writes and one flush. Messages stay shared objects until the channel has room, so a slow
+/// leaves with it in a few large writes. Messages stay shared objects until the channel has room, so a slow
 /// client costs references, not copies. The bytes that wait are bounded: past the bound the client is a slow consumer
 /// and `onSlow` is told, once.
 final class Outbox {
@@ -150,6 +150,10 @@ final class Outbox {
             while (more && turn < TURN_BYTES) {
                 while (turn < TURN_BYTES && channel.isWritable() && (more = refill())) {
                     turn += writeSome();
+                    if (!batch.isEmpty()) {
+                        // Frees the full buffer for the next write. Several would need another chunk of the pool.
+                        channel.flush();
+                    }
                 }
                 channel.flush();
                 if (!channel.isWritable()) {

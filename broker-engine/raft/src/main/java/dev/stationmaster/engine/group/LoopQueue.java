@@ -5,6 +5,7 @@ import dev.stationmaster.engine.replication.Payloads;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -32,7 +33,7 @@ final class LoopQueue {
     private final Condition notFull = lock.newCondition();
     private final ArrayDeque<Item> items = new ArrayDeque<>();
     private long entryBytes;
-    private int requests;
+    private final AtomicInteger requests = new AtomicInteger();
     private boolean closed;
 
     /// Puts an entry; blocks while too much waits.
@@ -76,17 +77,12 @@ final class LoopQueue {
     boolean offerRequest(Runnable request) {
         lock.lock();
         try {
-            if (closed || requests >= REQUESTS_MAX) {
+            if (closed || requests.get() >= REQUESTS_MAX) {
                 return false;
             }
-            requests++;
+            requests.incrementAndGet();
             items.add(new Item.Task(() -> {
-                lock.lock();
-                try {
-                    requests--;
-                } finally {
-                    lock.unlock();
-                }
+                requests.decrementAndGet();
                 request.run();
             }));
             notEmpty.signal();
