@@ -99,7 +99,7 @@ final class BrokerProcess implements SteppedReplica.Host, SimulatedLog.Host {
                 this::nanos,
                 this,
                 new AtomicLong(),
-                pump::wake,
+                this::sendOrWake,
                 _ -> {});
         ingest = simulation.seams.ingest((command, handler) -> origin.propose(command, true, handler));
         pump.attach(List.of(origin), () -> {});
@@ -214,6 +214,10 @@ final class BrokerProcess implements SteppedReplica.Host, SimulatedLog.Host {
         if (log.leader() != 0 && log.leader() != node()) {
             sendTo(log.leader(), leader -> leader.replica.offerRequest(request));
         }
+    }
+
+    private void sendOrWake() {
+        pump.sendOrWake(origin);
     }
 
     private boolean send(int to, Batch original) {

@@ -84,7 +84,7 @@ final class MoveProcess implements MoveHost, PublishRoutes.Origins, Ticker, Wall
                             this::nanos,
                             this,
                             new AtomicLong(),
-                            pump::wake,
+                            () -> pump.sendOrWake(origins.get(group)),
                             _ -> {}));
         }
         pump.attach(List.copyOf(origins.values()), () -> {});

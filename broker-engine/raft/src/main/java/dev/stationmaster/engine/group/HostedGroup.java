@@ -81,7 +81,7 @@ final class HostedGroup implements LocalReplica.Host {
                 System::nanoTime,
                 WallClock.system(),
                 node.waitingBytes(),
-                pump::wake,
+                () -> pump.sendOrWake(origin()),
                 produceLatency());
     }
 
@@ -272,6 +272,9 @@ final class HostedGroup implements LocalReplica.Host {
     }
 
     void request(GroupRequest request, int fromNode) {
+        if (parked.isEmpty() && trySend(request, fromNode)) {
+            return;
+        }
         parked.offer(request, fromNode, System.nanoTime(), this::trySend);
         if (!parked.isEmpty()) {
             idle().onActivity();

@@ -12,6 +12,12 @@ final class BatchWindow {
     /// more in fsyncs and thread wake-ups than it saves.
     private static final int LOCAL_SECOND_BYTES = 4 * 1024;
 
+    /// From this many bytes in flight, the next batch must match them. A log entry costs about as much CPU time as
+    /// hundreds of small messages, and a small batch would take an fsync that the following commands then miss.
+    private static final int MATCHED_BYTES_MIN = 16 * 1024;
+
+    private static final int MATCHED_BYTES_MAX = 256 * 1024;
+
     private final int secondBytes;
 
     BatchWindow(GroupId group, int node) {
@@ -19,11 +25,14 @@ final class BatchWindow {
     }
 
     /// The waiting bytes that the next batch requires; [Long#MAX_VALUE] while the window is full.
-    long bytesRequired(int batchesInFlight) {
-        return switch (batchesInFlight) {
+    long bytesRequired(int batchesInFlight, long bytesInFlight) {
+        long byCount = switch (batchesInFlight) {
             case 0 -> 1;
             case 1 -> secondBytes;
             default -> batchesInFlight < IN_FLIGHT_MAX ? LARGE_BYTES : Long.MAX_VALUE;
         };
+        return bytesInFlight < MATCHED_BYTES_MIN
+                ? byCount
+                : Math.max(byCount, Math.min(bytesInFlight, MATCHED_BYTES_MAX));
     }
 }

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /// propose → [ open | full … ] → sealed: numbered, sent or to be sent → answered
 ///            under the lock      confined to the pump
 /// ```
-/// Commands come from any thread; everything else, the handlers too, runs on the [OriginPump].
+/// Commands come from any thread; everything else, the handlers too, runs on the [OriginPump], or holds its lock.
 public final class Origin {
     private static final Logger LOG = LoggerFactory.getLogger(Origin.class);
 
@@ -107,6 +107,10 @@ public final class Origin {
     private int lastLeader;
     private long leaderLostTicks;
     private long notBeforeTicks;
+    /// The commands that were applied since the origin was last empty.
+    private long burstCommands;
+    /// Whether the last burst was one command, as from a publisher that waits for each ack.
+    private boolean isSequential;
 
     /// @param leader node that leads the group, 0 for none
     /// @param wallClock numbers the sessions
@@ -249,6 +253,35 @@ public final class Origin {
         return deadline(now, current);
     }
 
+    /// Sends the next command of a sequential publisher, between two turns of the pump. The first command of a burst
+    /// would take an fsync for itself, so bursts are left to the pump, which finds more of them. Calls no handler.
+    ///
+    /// @return false if the pump must run
+    boolean trySendNow(long now) {
+        if (!isSequential
+                || !sealed.isEmpty()
+                || !oversized.isEmpty()
+                || now - notBeforeTicks < 0
+                || lastLeader == 0
+                || leader.getAsInt() != lastLeader) {
+            return false;
+        }
+        seal();
+        send(lastLeader, now);
+        return !sealed.isEmpty() && sealed.getLast().sent;
+    }
+
+    private void countBurst(int applied) {
+        burstCommands += applied;
+        synchronized (lock) {
+            boolean hasEnded = sealed.isEmpty() && gatheredBytes == 0;
+            isSequential = hasEnded && burstCommands == 1;
+            if (hasEnded) {
+                burstCommands = 0;
+            }
+        }
+    }
+
     private void refuseOversized() {
         for (Oversized one = oversized.poll(); one != null; one = oversized.poll()) {
             answer(List.of(one.handler()), one.refusal(), null);
@@ -334,7 +367,7 @@ public final class Origin {
     private void seal() {
         while (true) {
             synchronized (lock) {
-                bytesRequired = window.bytesRequired(sealed.size());
+                bytesRequired = window.bytesRequired(sealed.size(), bytesInFlight());
                 if (gatheredBytes < bytesRequired) {
                     return;
                 }
@@ -347,6 +380,14 @@ public final class Origin {
                 }
             }
         }
+    }
+
+    private long bytesInFlight() {
+        long bytes = 0;
+        for (Sealed one : sealed) {
+            bytes += one.bytes();
+        }
+        return bytes;
     }
 
     private Sealed take(BatchBuilder builder, long number) {
@@ -440,6 +481,7 @@ public final class Origin {
                     oldest.sentTicks = now;
                 }
                 latencyNanos.accept(now - one.firstOfferedTicks);
+                countBurst(one.handlers.size());
                 answerApplied(one, reply.outcomes());
                 return;
             }
@@ -482,6 +524,7 @@ public final class Origin {
 
     /// This node stops: nobody will answer any more.
     void close() {
+        isSequential = false;
         synchronized (lock) {
             uploads.releaseAll();
         }

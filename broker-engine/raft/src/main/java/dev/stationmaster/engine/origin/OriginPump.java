@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 
 /// The one thread that sends for all origins of a node and answers their commands. What waits for it is bounded by the
@@ -23,6 +24,9 @@ public final class OriginPump {
     private final Worker worker = Worker.of("origins", this::rest, this::turn);
     private final ConcurrentLinkedQueue<LongConsumer> inbox = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean wanted = new AtomicBoolean();
+    /// Guards the origins' state that is confined to the pump. Held during each turn, and by [#sendOrWake].
+    private final ReentrantLock turnLock = new ReentrantLock();
+
     private volatile List<Origin> origins = List.of();
     private volatile Runnable everyTurn = () -> {};
 
@@ -75,6 +79,28 @@ public final class OriginPump {
         }
     }
 
+    /// As [#wake], but sends the origin's command on the calling thread if that needs no turn. Never blocks. An idle
+    /// node takes a turn first, to check its disk and clock.
+    public void sendOrWake(Origin origin) {
+        if (idle.isIdle() || wanted.get() || turnLock.isHeldByCurrentThread() || !trySendNow(origin)) {
+            wake();
+        }
+    }
+
+    private boolean trySendNow(Origin origin) {
+        if (!turnLock.tryLock()) {
+            return false;
+        }
+        try {
+            return origin.trySendNow(ticker.nanos());
+        } catch (RuntimeException _) {
+            // The pump sends the batch again, and reports a failure.
+            return false;
+        } finally {
+            turnLock.unlock();
+        }
+    }
+
     /// Runs a task on the pump; it is given the ticker's time.
     public void execute(LongConsumer task) {
         inbox.add(task);
@@ -85,8 +111,13 @@ public final class OriginPump {
     public void stop() {
         worker.close();
         if (worker.awaitEnd(STOP_MAX)) {
-            drain(ticker.nanos());
-            origins.forEach(Origin::close);
+            turnLock.lock();
+            try {
+                drain(ticker.nanos());
+                origins.forEach(Origin::close);
+            } finally {
+                turnLock.unlock();
+            }
         }
     }
 
@@ -103,12 +134,17 @@ public final class OriginPump {
     }
 
     private void turn(long now) {
-        wanted.set(false);
-        drain(now);
-        worker.guard(everyTurn);
-        nextTurn = now + (idle.isIdle() ? IDLE_PERIOD_NANOS : PERIOD_NANOS);
-        for (Origin origin : origins) {
-            worker.guard(() -> nextTurn = Math.min(nextTurn, origin.pump(ticker.nanos())));
+        turnLock.lock();
+        try {
+            wanted.set(false);
+            drain(now);
+            worker.guard(everyTurn);
+            nextTurn = now + (idle.isIdle() ? IDLE_PERIOD_NANOS : PERIOD_NANOS);
+            for (Origin origin : origins) {
+                worker.guard(() -> nextTurn = Math.min(nextTurn, origin.pump(ticker.nanos())));
+            }
+        } finally {
+            turnLock.unlock();
         }
     }
 

@@ -54,12 +54,20 @@ class OriginBatchingTest {
     @Test
     void atMostSixteenBatchesAreInFlight() {
         open("r1-1");
-        publish(20, 64 * 1024);
+        publish(20, 256 * 1024);
         assertThat(sent).hasSize(16);
 
         acknowledge(0);
         assertThat(sent).hasSize(17);
-        assertThat(sent.getLast().count()).isEqualTo(4);
+    }
+
+    @Test
+    void batchesGrowWithTheBytesInFlight() {
+        open("r3-1");
+
+        publish(32, 32 * 1024);
+
+        assertThat(sent).extracting(Batch::count).containsExactly(1, 1, 2, 4, 8, 8, 8);
     }
 
     @Test
