@@ -538,8 +538,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         recorder.changed();
         if (mayFreeDelivery) {
             deliver();
-            wake();
         }
+        wake();
     }
 
     private void sample(AckSubject subject, String ackSubject, long nanos) {

@@ -367,7 +367,8 @@ public final class Origin {
     private void seal() {
         while (true) {
             synchronized (lock) {
-                bytesRequired = window.bytesRequired(sealed.size(), bytesInFlight());
+                // The parts of an upload have a window of their own.
+                bytesRequired = window.bytesRequired(sealed.size(), uploads.hasInFlight() ? 0 : bytesInFlight());
                 if (gatheredBytes < bytesRequired) {
                     return;
                 }

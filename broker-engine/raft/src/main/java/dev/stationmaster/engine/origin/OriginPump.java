@@ -93,7 +93,7 @@ public final class OriginPump {
         }
         try {
             return origin.trySendNow(ticker.nanos());
-        } catch (RuntimeException _) {
+        } catch (RuntimeException | Error _) {
             // The pump sends the batch again, and reports a failure.
             return false;
         } finally {

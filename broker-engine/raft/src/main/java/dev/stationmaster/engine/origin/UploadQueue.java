@@ -79,6 +79,10 @@ final class UploadQueue {
         parts.forEach(part -> upload.parts.add(waiting(part, true, handler)));
     }
 
+    boolean hasInFlight() {
+        return inFlightBytes > 0;
+    }
+
     private Upload enqueue(long streamId) {
         Upload upload = new Upload(streamId);
         uploads.add(upload);

@@ -154,6 +154,17 @@ class OriginUploadTest {
     }
 
     @Test
+    void anUploadWithinTheWindowTakesOneRoundTrip() {
+        bytesPerSecond = 1000L * MEBIBYTE;
+        roundTripNanos = Duration.ofMillis(100).toNanos();
+
+        Publish publish = publish(LARGE_STREAM, 960 * 1024);
+        run(Duration.ofSeconds(1));
+
+        assertThat(publish.took).isLessThan(Duration.ofMillis(150));
+    }
+
+    @Test
     void whenProgressStopsEveryPublishFailsInTime() {
         publish(LARGE_STREAM, 8 * MEBIBYTE);
         publish(LARGE_STREAM, 100);
