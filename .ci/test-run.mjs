@@ -1,13 +1,15 @@
 // The stages of ./verify and verify.cmd: select tests, install tools, compile, run the jobs and print the summary.
 import { mkdirSync, rmSync } from "node:fs";
+import { cpus } from "node:os";
 import { join } from "node:path";
 import { affectedClasses, changedFiles } from "./runner/changes.mjs";
 import { HOME, readDependencies, readModules, readTestClasses, seedOfCommit } from "./runner/checkout.mjs";
 import { planJobs } from "./runner/jobs.mjs";
 import { runInLanes } from "./runner/lanes.mjs";
 import { parseOptions, selectNamed, USAGE, UsageError } from "./runner/options.mjs";
-import { partsOf, PARTS } from "./runner/parts.mjs";
+import { classesOf, PARTS } from "./runner/parts.mjs";
 import { compile, installTools } from "./runner/prepare.mjs";
+import { currentCommit, dueParts, fitsInto, formatResult, readResults, writeResult } from "./runner/results.mjs";
 import { printSummary } from "./runner/summary.mjs";
 
 /** Tests wait for about a third of their time, so three lanes keep two processors busy. */
@@ -28,7 +30,7 @@ const USUAL_TOOLS = ["c-client", "chromium"];
  * @property {Part} [part]
  * @property {string[]} [changed] with --changed, the files that the static checks read
  * @property {string} reports the directory of logs and results
- * @property {{ name: string, seconds: number }[]} stages
+ * @property {{ name: string, seconds: number, cpuSeconds: number }[]} stages
  */
 
 /** @param {Options} options @param {Part} [part] @returns {Promise<boolean>} whether the run passed */
@@ -38,7 +40,7 @@ async function verify(options, part) {
   const named = options.classes.length > 0;
   /** @type {Run} */
   const run = {
-    classes: named ? selectNamed(all, options.classes) : all.filter((test) => !part || partsOf(test).includes(part)),
+    classes: named ? selectNamed(all, options.classes) : part ? classesOf(part, all) : all,
     quick: options.quick,
     long: options.long,
     named,
@@ -68,25 +70,44 @@ async function verify(options, part) {
 /** @template T @param {Run} run @param {string} name @param {Promise<T>} stage */
 async function timed(run, name, stage) {
   const started = Date.now();
+  const cpuBefore = machineCpuSeconds();
   const result = await stage;
-  run.stages.push({ name, seconds: (Date.now() - started) / 1000 });
+  run.stages.push({ name, seconds: (Date.now() - started) / 1000, cpuSeconds: machineCpuSeconds() - cpuBefore });
   return result;
 }
 
-/** Every part runs, even after one has failed. @param {Options} options */
+/** A job's own CPU time would miss its clusters, which detach from it. */
+const machineCpuSeconds = () => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0) / 1000;
+
+/** Runs the parts and records their results. Every part runs, even after one has failed. @param {Options} options */
 async function verifyParts(options) {
+  const deadline = Date.now() + options.minutes * 60_000;
+  const last = readResults();
   const lines = [];
   let allPassed = true;
-  for (const part of options.parts) {
-    console.log(`\n== ${part.name}`);
+  for (const part of options.due ? dueParts(last) : options.parts) {
     const started = Date.now();
-    const passed = await verify(options, part);
-    allPassed &&= passed;
-    lines.push(`${passed ? "passed" : "FAILED"} ${((Date.now() - started) / 60_000).toFixed(1).padStart(5)} min  ${part.name}`);
+    if (!fitsInto(last.get(part.name), (deadline - started) / 60_000)) {
+      lines.push(`${part.name.padEnd(16)} still due: not enough time left`);
+    } else if (lacksRoot(part)) {
+      allPassed = false;
+      lines.push(`${part.name.padEnd(16)} not run: it needs root on Linux, for mounts, loop devices or namespaces`);
+    } else {
+      console.log(`\n== ${part.name}`);
+      const commit = currentCommit();
+      const passed = await verify(options, part);
+      const result = { passed, commit, time: `${new Date().toISOString().slice(0, 16)}Z`, minutes: (Date.now() - started) / 60_000 };
+      writeResult(part, result);
+      allPassed &&= passed;
+      lines.push(formatResult(part.name, result));
+    }
   }
-  if (lines.length > 1) console.log(`\nParts:\n${lines.join("\n")}`);
+  console.log(lines.length ? `\nParts:\n${lines.join("\n")}` : "Every part has passed on this code");
   return allPassed;
 }
+
+/** @param {Part} part */
+const lacksRoot = (part) => part.needsRoot && (process.platform !== "linux" || process.getuid() !== 0);
 
 try {
   const options = parseOptions(process.argv.slice(2));

@@ -17,16 +17,22 @@ export function readModules() {
   return [...readFileSync(join(HOME, "pom.xml"), "utf8").matchAll(/<module>(.*)<\/module>/g)].map((match) => match[1]);
 }
 
+/** The classes in a module's test sources, helpers included. @param {string} module @returns {TestClass[]} */
+export function readTestSources(module) {
+  const sources = join(HOME, module, "src", "test", "java");
+  return (existsSync(sources) ? readdirSync(sources, { recursive: true, encoding: "utf8" }) : [])
+    .filter((file) => file.endsWith(".java"))
+    .map((file) => ({ module, name: file.slice(0, -".java".length).split(sep).join("."), source: readFileSync(join(sources, file), "utf8") }));
+}
+
 /**
  * The classes that declare tests, found in the sources so that a class without a result is noticed.
  * @param {string} module @returns {TestClass[]}
  */
 export function readTestClasses(module) {
-  const sources = join(HOME, module, "src", "test", "java");
-  return (existsSync(sources) ? readdirSync(sources, { recursive: true, encoding: "utf8" }) : [])
-    .filter((file) => file.endsWith("Test.java"))
-    .map((file) => ({ module, name: file.slice(0, -".java".length).split(sep).join("."), source: readFileSync(join(sources, file), "utf8") }))
-    .filter(({ source }) => /^\s*@(Test|ParameterizedTest|RepeatedTest|TestFactory)\b|\bextends \w+Test\b/m.test(source));
+  return readTestSources(module).filter(
+    ({ name, source }) => name.endsWith("Test") && /^\s*@(Test|ParameterizedTest|RepeatedTest|TestFactory)\b|\bextends \w+Test\b/m.test(source),
+  );
 }
 
 /** @param {TestClass} test @param {string} name a class name, with or without packages */

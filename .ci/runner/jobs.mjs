@@ -6,7 +6,12 @@ import { HOME, readClassPath } from "./checkout.mjs";
 /**
  * @typedef {import("../test-run.mjs").Run} Run
  * @typedef {import("./checkout.mjs").TestClass} TestClass
- * @typedef {{ name: string, command: string, args: string[], after?: string }} Job one process
+ * @typedef {object} Job one process
+ * @property {string} name
+ * @property {string} command
+ * @property {string[]} args
+ * @property {string} [after] the name of a job that must end first
+ * @property {(number: number) => Job} [fork] creates a further process that takes test classes from the same queue
  */
 
 const JVM_OPTIONS = [
@@ -16,6 +21,8 @@ const JVM_OPTIONS = [
   "--sun-misc-unsafe-memory-access=allow",
   // The same order in every checkout; by default it is the order of the file system.
   "-Djunit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$ClassName",
+  "-Djunit.jupiter.extensions.autodetection.enabled=true",
+  "-Djunit.jupiter.extensions.autodetection.include=dev.stationmaster.testing.ClassQueue",
   // JavaFX renders without a display.
   "-Dglass.platform=Headless",
   "-Dprism.order=sw",
@@ -32,7 +39,7 @@ const TAGS = {
   "shared-clusters": "shared-clusters",
 };
 
-/** The test JVMs, the longest first, so that the lanes end together. The modules of a top-level directory share them. */
+/** The test JVMs, the longest first. The modules of a top-level directory share them. */
 const TEST_JVMS = [
   ["app-desktop", "process"],
   ["app-desktop", "shared-clusters"],
@@ -72,18 +79,22 @@ export function planJobs(run) {
   ];
 }
 
-/** @param {Run} run @param {string} name @param {string} tags @param {TestClass[]} classes @returns {Job} */
-function testJob(run, name, tags, classes) {
+/**
+ * @param {Run} run @param {string} queue the name of the first JVM @param {string} tags @param {TestClass[]} classes
+ * @param {string} [name] the name of this JVM @returns {Job}
+ */
+function testJob(run, queue, tags, classes, name = queue) {
   // The highest module goes first: Maven has resolved the versions of most libraries for it.
   const modules = [...new Set(classes.map(({ module }) => module))].reverse();
   const properties = {
     "stationmaster.seed": run.seed,
     "stationmaster.long": run.long,
     "stationmaster.results": join(run.reports, `${name}.jsonl`),
+    "stationmaster.claims": join(run.reports, `${queue}.claims`),
     ...run.part?.properties?.(BigInt(run.seed)),
   };
   // C2 costs more time than it saves in a short-lived JVM. Headless JavaFX allocates an object for each pixel without it.
-  const usesC2 = name === "app-desktop.in-process" || (run.long && tags === TAGS["in-process"]);
+  const usesC2 = queue === "app-desktop.in-process" || (run.long && tags === TAGS["in-process"]);
   const args = [
     ...JVM_OPTIONS,
     ...(usesC2 ? [] : ["-XX:TieredStopAtLevel=1"]),
@@ -102,7 +113,10 @@ function testJob(run, name, tags, classes) {
   const file = join(run.reports, `${name}.args`);
   writeFileSync(file, args.map((argument) => `${JSON.stringify(argument)}\n`).join(""));
   const after = classes.some(usesLauncher) && tags !== TAGS["in-process"] ? "aot-cache" : undefined;
-  return { name, command: join(process.env.JAVA_HOME, "bin", "java"), args: [`@${file}`], after };
+  // The long run's process tests use fixed addresses, network namespaces and loop devices.
+  const canFork = !run.named && !run.quick && (!run.long || tags === TAGS["in-process"]);
+  const fork = canFork ? (number) => testJob(run, queue, tags, classes, `${queue}.${number}`) : undefined;
+  return { name, command: join(process.env.JAVA_HOME, "bin", "java"), args: [`@${file}`], after, fork };
 }
 
 /** @param {Run} run @param {string} name @param {string[]} checks @returns {Job} */

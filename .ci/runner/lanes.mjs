@@ -5,18 +5,27 @@ import { join } from "node:path";
 import { HOME } from "./checkout.mjs";
 
 /**
- * Runs `jobs` in order on `laneCount` lanes; a job with `after` waits until the job of that name has ended.
+ * Runs `jobs` in order on `laneCount` lanes; a job with `after` waits until the job of that name has ended. Once no job
+ * waits, a free lane forks the first job that may have classes left in its queue, so that the lanes end together.
  * Returns each job with its `exit` status, `seconds` and the path of its `log` in the directory `reports`.
  */
 export async function runInLanes(jobs, laneCount, reports) {
   const waiting = [...jobs];
   const running = new Map();
   const ended = [];
+  // The names of each job's processes. The first of them to end has found the queue empty.
+  const queues = new Map(jobs.filter(({ fork }) => fork).map((job) => [job, [job.name]]));
   const canStart = ({ after }) => !running.has(after) && !waiting.some(({ name }) => name === after);
+  const takeNext = () => {
+    if (waiting.length) return waiting.some(canStart) ? waiting.splice(waiting.findIndex(canStart), 1)[0] : undefined;
+    const [job, names] = [...queues].find(([, processes]) => processes.every((name) => running.has(name))) ?? [];
+    const fork = job?.fork(names.length + 1);
+    names?.push(fork.name);
+    return fork;
+  };
   while (waiting.length || running.size) {
-    const next = running.size < laneCount ? waiting.findIndex(canStart) : -1;
-    if (next >= 0) {
-      const [job] = waiting.splice(next, 1);
+    const job = running.size < laneCount ? takeNext() : undefined;
+    if (job) {
       running.set(job.name, runJob(job, join(reports, `${job.name}.log`)));
     } else {
       const result = await Promise.race(running.values());

@@ -1,11 +1,11 @@
 // The parts of ./verify --long; docs/development/testing.md describes them.
-import { hasName } from "./checkout.mjs";
+import { hasName, readModules, readTestSources } from "./checkout.mjs";
 
 /**
  * @typedef {object} Part
  * @property {string} name
  * @property {string[]} [classes] test classes by name
- * @property {RegExp} [modules] matches the modules whose remaining test classes it runs
+ * @property {RegExp} [modules] matches the modules whose remaining test classes it runs, if they do more than in the usual run
  * @property {Record<string, string>} [commands] shell commands by job name, which run one after the other
  * @property {string[]} [tools] arguments of .ci/install-tools
  * @property {boolean} [needsRoot]
@@ -105,4 +105,27 @@ export const PARTS = [
 export function partsOf(test) {
   const naming = PARTS.filter(({ classes }) => classes?.some((name) => hasName(test, name)));
   return naming.length ? naming : PARTS.filter(({ modules }) => modules?.test(test.module));
+}
+
+/** Source that has long variants or repetitions, or that can skip a test, for example without a tool that only a part installs. */
+const DIFFERS_IN_LONG_RUN = /TestRun\W+(isLong|repetitions)|LongRunOnly|stationmaster\.long|\.Assumptions\b|\.api\.condition\.|TestAbortedException/;
+
+/** The classes that a part runs. @param {Part} part @param {import("./checkout.mjs").TestClass[]} all */
+export function classesOf(part, all) {
+  const members = all.filter((test) => partsOf(test).includes(part));
+  if (!part.modules) return members;
+  const differing = classesThatDiffer(readModules().flatMap(readTestSources));
+  return members.filter(({ name }) => differing.has(name));
+}
+
+/** Those that differ in the long run themselves, or through any class that they name. @param {import("./checkout.mjs").TestClass[]} sources */
+export function classesThatDiffer(sources) {
+  /** @type {Set<string>} */
+  const differing = new Set();
+  for (let pattern = DIFFERS_IN_LONG_RUN; ; ) {
+    const found = sources.filter(({ name, source }) => !differing.has(name) && pattern.test(source));
+    if (!found.length) return differing;
+    for (const { name } of found) differing.add(name);
+    pattern = new RegExp(`\\b(${found.map(({ name }) => name.split(".").pop()).join("|")})\\b`);
+  }
 }

@@ -10,10 +10,6 @@ import { shellArguments, usesLauncher } from "./jobs.mjs";
  */
 export async function installTools(part, optional) {
   if (process.platform === "win32") return true;
-  if (part?.needsRoot && (process.platform !== "linux" || process.getuid() !== 0)) {
-    console.error(`The part ${part.name} needs root on Linux, for mounts, loop devices or namespaces`);
-    return false;
-  }
   if (!(await succeeds(".ci/install-tools", ["rendering", ...(part?.tools ?? [])]))) return false;
   if (!part) await succeeds(".ci/install-tools", optional);
   return succeeds(process.execPath, ["app-desktop/system-tests/src/test/npm/install-clients.mjs"]);

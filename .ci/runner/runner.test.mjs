@@ -5,8 +5,10 @@ import { join } from "node:path";
 import test from "node:test";
 import { affectedClasses } from "./changes.mjs";
 import { hasName, readDependencies, readModules, readTestClasses } from "./checkout.mjs";
+import { runInLanes } from "./lanes.mjs";
 import { parseOptions, selectNamed } from "./options.mjs";
-import { PARTS, partsOf } from "./parts.mjs";
+import { classesOf, classesThatDiffer, PARTS, partsOf } from "./parts.mjs";
+import { dueParts, fitsInto, readResults, writeResult } from "./results.mjs";
 import { printSummary } from "./summary.mjs";
 
 const all = readModules().flatMap(readTestClasses);
@@ -16,6 +18,14 @@ function affectedAmong(names, file) {
   const affected = affectedClasses(selectNamed(all, names), [file], dependencies);
   return names.filter((name) => affected.some((found) => hasName(found, name)));
 }
+
+function temporaryDirectory(context) {
+  const directory = mkdtempSync(join(tmpdir(), "runner-"));
+  context.after(() => rmSync(directory, { recursive: true }));
+  return directory;
+}
+
+const partNamed = (wanted) => PARTS.find(({ name }) => name === wanted);
 
 test("every class is in a part, and every class that a part names exists", () => {
   assert.deepEqual(all.filter((found) => !partsOf(found).length).map(({ name }) => name), []);
@@ -40,8 +50,7 @@ test("--long runs all parts unless it is given parts or classes", () => {
 });
 
 test("the summary names skips and retries, and an unexpected skip fails a part", (context) => {
-  const reports = mkdtempSync(join(tmpdir(), "summary-"));
-  context.after(() => rmSync(reports, { recursive: true }));
+  const reports = temporaryDirectory(context);
   const job = { name: "job", exit: 0, seconds: 1, log: join(reports, "job.log") };
   const skip = { kind: "class", className: "a.BrowserTest", status: "skipped", reason: "no browser", seconds: 0 };
   writeFileSync(join(reports, "job.jsonl"), `${JSON.stringify(skip)}\n`);
@@ -53,4 +62,47 @@ test("the summary names skips and retries, and an unexpected skip fails a part",
   assert.match(log.mock.calls.map((call) => call.arguments[0]).join(""), /Skipped:\s+BrowserTest: no browser\s+Retried:\s+sdk 4/);
   assert.equal(passes({ name: "part" }), false);
   assert.equal(passes({ name: "part", expectedSkips: [/no browser/] }), true);
+});
+
+test("a module's part runs the classes that repeat or can skip, also through their helpers", () => {
+  const sources = Object.entries({
+    "a.PlainTest": "TestRun.seed(); FuzzerNotes notes;",
+    "a.RepeatsTest": "TestRun.repetitions(1, 9)",
+    "a.IndirectTest": "new Driver()",
+    "a.Driver": "Fuzzer.run()",
+    "b.Fuzzer": "if (TestRun.isLong())",
+    "a.SkipsTest": "import static org.junit.jupiter.api.Assumptions.assumeTrue;",
+  }).map(([name, source]) => ({ name, source }));
+  assert.deepEqual([...classesThatDiffer(sources)].sort(), ["a.Driver", "a.IndirectTest", "a.RepeatsTest", "a.SkipsTest", "b.Fuzzer"]);
+  const candidates = selectNamed(all, ["SegmentLogTest", "SubjectPatternTest"]);
+  assert.deepEqual(classesOf(partNamed("engine"), candidates), selectNamed(all, ["SegmentLogTest"]));
+});
+
+test("a part's result replaces its last one, and failed, missing and old results are due in this order", (context) => {
+  const file = join(temporaryDirectory(context), "results.txt");
+  const current = { passed: true, commit: "cccccccc", time: "2027-01-09T10:00Z", minutes: 12.5 };
+  for (const part of PARTS.filter(({ name }) => name !== "mqtt")) writeResult(part, current, file);
+  writeResult(partNamed("engine"), { ...current, commit: "bbbbbbbb+", time: "2027-01-02T10:00Z" }, file);
+  writeResult(partNamed("amqp"), { ...current, commit: "aaaaaaaa", time: "2027-01-01T10:00Z" }, file);
+  writeResult(partNamed("wine"), { ...current, passed: false }, file);
+
+  const results = readResults(file);
+  assert.deepEqual(results.get("node"), current);
+  assert.deepEqual(dueParts(results, (commit) => commit === "cccccccc").map(({ name }) => name), ["wine", "mqtt", "amqp", "engine"]);
+  assert.deepEqual([fitsInto(current, 12), fitsInto(current, 13), fitsInto(undefined, 1), fitsInto(undefined, -1)], [false, true, true, false]);
+  assert.equal(parseOptions(["--due", "--minutes", "90"]).minutes, 90);
+  assert.throws(() => parseOptions(["--due", "--minutes", "1h"]), /1 to 9999, not '1h'/);
+  assert.throws(() => parseOptions(["--minutes", "90"]), /needs --due/);
+});
+
+test("a free lane forks a running job, until one of that job's processes has ended", { timeout: 120_000 }, async (context) => {
+  const reports = temporaryDirectory(context);
+  context.mock.method(console, "log", () => {});
+  const script = (name, code) => ({ name, command: process.execPath, args: ["-e", code, join(reports, "forked")] });
+  const fork = (number) => script(`long.${number}`, "fs.writeFileSync(process.argv[1], '')");
+  const long = { ...script("long", "setInterval(() => fs.existsSync(process.argv[1]) && process.exit(), 20)"), fork };
+
+  const ended = await runInLanes([long, script("short", "")], 2, reports);
+
+  assert.deepEqual(ended.map(({ name, exit }) => `${name} ${exit}`).sort(), ["long 0", "long.2 0", "short 0"]);
 });

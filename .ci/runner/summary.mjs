@@ -34,7 +34,7 @@ export function printSummary(run, jobs) {
   ];
 
   for (const job of failedJobs) printSection(`End of ${job.log}`, logTail(job));
-  printSection("Stages", run.stages.map(timed));
+  printSection("Stages", run.stages.map((stage) => `${timed(stage)}; ${stage.cpuSeconds.toFixed(0)} s of CPU time on this machine`));
   printSection("Jobs", jobs.map(timed));
   printSection(
     "Slowest classes",

@@ -23,6 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// names; `./verify` reads it. Unlike JUnit's XML report, it survives a JVM that dies, and the time of a class
 /// includes its setup. JUnit loads this class as a service.
 public final class ResultLog implements TestExecutionListener {
+    private static final int CALLERS_MAX = 10;
+
     private final Optional<Path> file =
             Optional.ofNullable(System.getProperty("stationmaster.results")).map(Path::of);
     private final Map<TestIdentifier, Long> startNanos = new ConcurrentHashMap<>();
@@ -30,8 +32,6 @@ public final class ResultLog implements TestExecutionListener {
 
     /// @param kind `test`, `class` for a top-level class, or `container` for what lies between them
     /// @param status `passed`, `failed` or `skipped`
-    private static final int CALLERS_MAX = 10;
-
     private record Line(String kind, String className, String name, String status, String reason, double seconds) {}
 
     @Override
@@ -46,7 +46,9 @@ public final class ResultLog implements TestExecutionListener {
 
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
-        append(test, "skipped", reason, 0);
+        if (!reason.equals(ClassQueue.CLAIMED_ELSEWHERE)) {
+            append(test, "skipped", reason, 0);
+        }
     }
 
     @Override
