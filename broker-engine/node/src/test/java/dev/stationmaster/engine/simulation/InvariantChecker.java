@@ -127,7 +127,7 @@ final class InvariantChecker {
         Map.Entry<Long, Observation> known = history.floorEntry(index);
         if (history.isEmpty() || index > history.lastKey()) {
             history.put(index, observed);
-            states.forEach(this::onNewestState);
+            states.forEach(state -> onNewestState(state, damaged));
         } else if (known != null && !known.getValue().states.equals(states)) {
             compare(node, index, known.getValue(), observed);
         }
@@ -150,7 +150,7 @@ final class InvariantChecker {
         return states.stream().filter(state -> !others.contains(state)).toList();
     }
 
-    private void onNewestState(ReplicaState state) {
+    private void onNewestState(ReplicaState state, boolean damaged) {
         timeline.observe(state.stats().hashCode());
         if (state.stream() == SimulatedStream.ORDERS
                 && state.stats().messages() != stored.get(state.stream()).size()) {
@@ -159,7 +159,7 @@ final class InvariantChecker {
         for (Cursor cursor : state.consumers()) {
             OrderedGroup group = keyOrder.group(cursor.name());
             if (group != null) {
-                group.checker.onState(state, cursor);
+                group.checker.onState(state, cursor, damaged);
                 continue;
             }
             SimulatedConsumer consumer = consumers.stream()
@@ -172,7 +172,7 @@ final class InvariantChecker {
                 checkConfirmedAcks(consumer);
                 checkUnacknowledgedAreKept(state, consumer, cursor);
             }
-            ledgers.get(consumer.name).onState(state, cursor, stored.get(state.stream()));
+            ledgers.get(consumer.name).onState(state, cursor, stored.get(state.stream()), damaged);
         }
     }
 

@@ -191,16 +191,18 @@ final class KeyOrderChecker {
     }
 
     /// The state after an entry that no replica has applied before.
-    void onState(ReplicaState state, Cursor cursor) {
+    ///
+    /// @param damaged whether the replica has records whose subjects may be wrong until they are repaired
+    void onState(ReplicaState state, Cursor cursor, boolean damaged) {
         if (cursor.ackFloor() < ackFloor) {
             timeline.fail(Invariant.ACK_FLOOR_NEVER_FALLS, group + " falls from " + ackFloor + " to " + cursor);
         }
         ackFloor = cursor.ackFloor();
-        checkLedger(cursor.ledger(), state.stats().lastSequence());
+        checkLedger(cursor.ledger(), state.stats().lastSequence(), damaged);
     }
 
-    private void checkLedger(Ledger ledger, long stored) {
-        if (ledger.offered() != stored
+    private void checkLedger(Ledger ledger, long stored, boolean damaged) {
+        if ((damaged ? ledger.offered() > stored : ledger.offered() != stored)
                 || ledger.acknowledged() > acknowledged.size()
                 || ledger.forwarded() > evicted.size()
                 || (ledger.removedTotal() > 0 && !group.losesMessages())) {
@@ -225,7 +227,7 @@ final class KeyOrderChecker {
     /// Each message was acknowledged by a worker, became a dead letter, was forwarded, or is counted as removed.
     void checkNothingIsLost(PartitionView stream) {
         Ledger ledger = Ledger.of(stream, stream.consumer(group.name));
-        checkLedger(ledger, stream.lastSequence());
+        checkLedger(ledger, stream.lastSequence(), false);
         List<Long> others = LongStream.rangeClosed(1, stream.lastSequence())
                 .filter(sequence -> !acknowledged.contains(sequence) && !deadLetters.contains(sequence))
                 .boxed()

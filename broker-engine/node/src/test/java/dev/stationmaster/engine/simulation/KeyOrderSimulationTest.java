@@ -73,6 +73,14 @@ class KeyOrderSimulationTest {
         SimulationTest.requireNoViolation(seed, timeline, getClass());
     }
 
+    /// The first replica to report an index has just restarted with a damaged record in the queue's backlog.
+    @Test
+    void theLedgerOfADamagedReplicaBalancesAfterItsRepair() {
+        long seed = 1_126_258_033;
+        Simulation run = Simulation.run(seed, Seams.UNCHANGED, Scenario.KEY_ORDER);
+        check(seed, run.timeline, run.keyOrder);
+    }
+
     @Test
     void theSameSeedGivesTheSameTrace() {
         assertThat(fingerprint()).isEqualTo(fingerprint());

@@ -30,7 +30,8 @@ final class LedgerChecker {
     }
 
     /// @param stored lacks the messages that were removed by the entry that stored them
-    void onState(ReplicaState state, Cursor cursor, Map<Long, Publication> stored) {
+    /// @param damaged whether the replica has records whose subjects may be wrong until they are repaired
+    void onState(ReplicaState state, Cursor cursor, Map<Long, Publication> stored, boolean damaged) {
         Ledger ledger = cursor.ledger();
         if (ledger == null) {
             timeline.fail(Invariant.LEDGER_BALANCES, consumer.name + " has no ledger");
@@ -61,6 +62,9 @@ final class LedgerChecker {
             } else {
                 acknowledged++;
             }
+        }
+        if (damaged && ledger.backlog() < backlog.size()) {
+            ledger = ledger.withBacklog(backlog.size());
         }
         require("offered", ledger.offered() - previous.offered(), offered, maybeOffered, ledger);
         require(

@@ -39,6 +39,10 @@ record ReplicaState(
                     removed);
         }
 
+        Ledger withBacklog(long messages) {
+            return new Ledger(acknowledged, deadLettered, forwarded, messages, removed);
+        }
+
         long removedTotal() {
             return removed.values().stream().mapToLong(Long::longValue).sum();
         }
@@ -72,9 +76,7 @@ record ReplicaState(
         }
 
         Cursor withoutBacklog() {
-            Ledger counters = ledger == null
-                    ? null
-                    : new Ledger(ledger.acknowledged, ledger.deadLettered, ledger.forwarded, 0, ledger.removed);
+            Ledger counters = ledger == null ? null : ledger.withBacklog(0);
             return new Cursor(name, delivered, deliveries, ackFloor, pending, settledAhead, heldKeys, counters);
         }
 
