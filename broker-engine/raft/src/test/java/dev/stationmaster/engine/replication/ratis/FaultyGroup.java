@@ -29,7 +29,8 @@ import org.awaitility.core.ConditionTimeoutException;
 /// a broker does.
 final class FaultyGroup implements AutoCloseable {
     static final Duration ELECTION_TIMEOUT = Duration.ofMillis(300);
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    /// Outlasts a stall of the machine: no election succeeds while a vote takes longer than the election timeout.
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     final FaultyNetwork network;
     final List<FaultyNode> nodes = new ArrayList<>();
