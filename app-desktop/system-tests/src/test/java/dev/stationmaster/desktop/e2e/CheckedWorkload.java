@@ -1,6 +1,5 @@
 package dev.stationmaster.desktop.e2e;
 
-import static dev.stationmaster.desktop.e2e.ReplicatedStream.NODES;
 import static dev.stationmaster.desktop.e2e.ReplicatedStream.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -66,7 +65,7 @@ final class CheckedWorkload implements AutoCloseable {
 
     void startPublishers() {
         publishing = true;
-        NODES.forEach(node -> publishers.add(start("publisher-" + node, () -> {
+        stream.nodes().forEach(node -> publishers.add(start("publisher-" + node, () -> {
             long previous = 0;
             while (publishing) {
                 previous = publishBurst(node, previous);

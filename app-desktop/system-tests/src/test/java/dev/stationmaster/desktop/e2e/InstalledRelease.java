@@ -1,5 +1,8 @@
 package dev.stationmaster.desktop.e2e;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.stationmaster.testing.Checkout;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +32,13 @@ final class InstalledRelease {
     InstalledRelease(Path directory, Layout layout) {
         this.layout = layout;
         this.directory = directory;
+    }
+
+    /// The built checkout of a release. Skips the test if it is missing.
+    static Path checkoutOf(String commit) {
+        Path checkout = Checkout.path("target/tools/releases").resolve(commit);
+        assumeTrue(Files.exists(checkout.resolve("target/run.args")), "run .ci/install-tools release-" + commit);
+        return checkout;
     }
 
     /// Replaces the installed files, as a package manager does under running processes.
@@ -89,7 +99,11 @@ final class InstalledRelease {
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
-                classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+                classPath(),
                 "dev.stationmaster.desktop.boot.Launcher"));
+    }
+
+    String classPath() {
+        return classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 }

@@ -14,7 +14,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import tools.jackson.databind.JsonNode;
 
-/// A new stream with three replicas, and a connection that is pinned to each node.
+/// A new stream with a replica on each of one or three nodes, and a connection that is pinned to each node.
 final class ReplicatedStream implements AutoCloseable {
     static final List<Integer> NODES = List.of(1, 2, 3);
 
@@ -30,14 +30,14 @@ final class ReplicatedStream implements AutoCloseable {
         this.cluster = cluster;
         this.name = name;
         connections =
-                NODES.stream().map(node -> connect(cluster.clientPort(node))).toList();
+                nodes().stream().map(node -> connect(cluster.clientPort(node))).toList();
         Map<String, Object> config = Map.of(
                 "name",
                 name,
                 "subjects",
                 List.of(name),
                 "num_replicas",
-                3,
+                cluster.nodes(),
                 // Both outlast a run's sleeps; the age limit does not outlast a clock that is a month ahead.
                 "max_age",
                 Duration.ofDays(7).toNanos(),
@@ -81,6 +81,10 @@ final class ReplicatedStream implements AutoCloseable {
         return name;
     }
 
+    List<Integer> nodes() {
+        return NODES.subList(0, cluster.nodes());
+    }
+
     Connection connection(int node) {
         return connections.get(node - 1);
     }
@@ -118,7 +122,7 @@ final class ReplicatedStream implements AutoCloseable {
     void awaitIdenticalReplicas(long messages) {
         await("identical replicas of " + name).untilAsserted(() -> {
             JsonNode first = null;
-            for (int node : NODES) {
+            for (int node : nodes()) {
                 JsonNode digest = request(node, "$SM.API.REPLICA.DIGEST", Map.of("stream", name, "node", node));
                 first = first == null ? digest : first;
                 assertThat(digest.get("stable").asBoolean()).as("%s", digest).isTrue();

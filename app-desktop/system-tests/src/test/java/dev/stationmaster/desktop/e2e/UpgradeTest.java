@@ -3,10 +3,8 @@ package dev.stationmaster.desktop.e2e;
 import static dev.stationmaster.desktop.e2e.ReplicatedStream.NODES;
 import static dev.stationmaster.desktop.e2e.ReplicatedStream.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.stationmaster.gateway.SupervisorClient;
-import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import java.io.IOException;
@@ -23,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/// Upgrades a three-node cluster of an earlier release to this build; see `testing.md`.
+/// Upgrades a cluster of an earlier release to this build; see `testing.md`.
 @LongRunOnly
 @NeedsPosix
 @StartsProcesses
@@ -34,11 +32,11 @@ class UpgradeTest {
     private RunningCluster cluster;
     private ReplicatedStream stream;
     private CheckedWorkload workload;
+    private int nodeCount = 3;
     private boolean passed;
 
     private void startReleasedCluster(String release, InstalledRelease.Layout layout) throws IOException {
-        Path released = Checkout.path("target/tools/releases").resolve(release);
-        assumeTrue(Files.exists(released.resolve("target/run.args")), "run .ci/install-tools release-" + release);
+        Path released = InstalledRelease.checkoutOf(release);
         data = Product.newData("upgrade");
         installed = new InstalledRelease(data.resolveSibling("lib"), layout);
         installed.install(released);
@@ -65,10 +63,18 @@ class UpgradeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1bffbb1f, CHECKOUT", "e08d671d, CHECKOUT", "e08d671d, PACKAGE", "584dd6ee, CHECKOUT"})
-    void aClusterUpgradesNodeByNodeUnderLoad(String release, InstalledRelease.Layout layout) throws IOException {
+    @CsvSource({
+        "1bffbb1f, CHECKOUT, 3",
+        "e08d671d, CHECKOUT, 3",
+        "e08d671d, PACKAGE, 3",
+        "584dd6ee, CHECKOUT, 3",
+        "584dd6ee, PACKAGE, 1"
+    })
+    void aClusterUpgradesNodeByNodeUnderLoad(String release, InstalledRelease.Layout layout, int nodes)
+            throws IOException {
+        nodeCount = nodes;
         startReleasedCluster(release, layout);
-        workload.startConsumer(2);
+        workload.startConsumer(Math.min(2, nodeCount));
         workload.startPublishers();
         workload.awaitAcknowledged(300);
 
@@ -117,7 +123,7 @@ class UpgradeTest {
     }
 
     private void up() {
-        cluster = RunningCluster.start(installed.launcher(), Map.of(), data, "--nodes", "3");
+        cluster = RunningCluster.start(installed.launcher(), Map.of(), data, "--nodes", Integer.toString(nodeCount));
     }
 
     private void restartNodeByNode() {
@@ -127,7 +133,7 @@ class UpgradeTest {
         JsonNode after = cluster.status();
         assertThat(after.get("supervisorPid")).isNotNull().isEqualTo(before.get("supervisorPid"));
         assertThat(after.get("nodes").findValues("pid"))
-                .hasSize(3)
+                .hasSize(nodeCount)
                 .doesNotContainAnyElementsOf(before.get("nodes").findValues("pid"));
     }
 
@@ -187,12 +193,12 @@ class UpgradeTest {
     }
 
     private void verifyUpgraded() {
-        workload.finishAndVerify(cluster.clientPort(3));
+        workload.finishAndVerify(cluster.clientPort(nodeCount));
         stream.awaitIdenticalReplicas(workload.acknowledged());
         await("feature level 2 on all nodes")
                 .untilAsserted(() -> assertThat(
                                 stream.request(1, "$SM.API.CLUSTER", Map.of()).get("nodes"))
-                        .hasSize(3)
+                        .hasSize(nodeCount)
                         .allSatisfy(node ->
                                 assertThat(node.path("featureLevel").asInt(0)).isGreaterThanOrEqualTo(2)));
         HttpLogin login = HttpLogin.ofApi(cluster, "root", "memphis");
