@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -20,9 +22,14 @@ final class RaftSettings {
 
     private static final Duration SINGLE_MEMBER_ELECTION = Duration.ofMillis(50);
 
+    /// `java.util.logging` forgets the level of a logger that nobody refers to.
+    private static final Logger GRPC_LOG = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
+
     private RaftSettings() {}
 
     static RaftProperties of(NodeConfig config, int clusterPort) {
+        // Ratis' copy of gRPC writes to standard error, where `logs` takes even a notice for a warning.
+        GRPC_LOG.setLevel(Level.WARNING);
         RaftProperties properties = new Folders();
         network(properties, config.peerHost(), clusterPort);
         log(properties, config.sync());

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.retry.MultipleLinearRandomRetry;
 import org.apache.ratis.retry.RetryPolicy;
@@ -20,6 +22,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RaftSettingsTest {
+    @Test
+    void theGrpcOfRatisLogsWarningsButNoNotices() {
+        RaftSettings.of(config(Path.of("/data").toAbsolutePath()), 1);
+
+        Logger startup = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc.netty.TcpMetrics");
+        assertThat(startup.isLoggable(Level.INFO)).isFalse();
+        assertThat(startup.isLoggable(Level.WARNING)).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Meier, Hans", "${user.home}", "100 $ {a,b} %20 #1; 'x' \"y\"", "Übung", " edge "})
     void aFolderIsKeptAsItIsNamed(String name) {
