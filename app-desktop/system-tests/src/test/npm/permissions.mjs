@@ -1,4 +1,4 @@
-// Tries each cell of the table in docs/reference/nats-permissions.md on a running cluster, and looks at what happened.
+// Tries each row of the table in docs/reference/nats-permissions.md as each user of a running cluster, and looks at what happened.
 //   node permissions.mjs '{"api": "http://127.0.0.1:9000", "ports": [6666, 6676, 6686]}'
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -14,7 +14,7 @@ const role = (read, write, denied = []) => ({
   deny_read_permissions: ["secret*", ...denied],
   deny_write_permissions: ["secret*", ...denied],
 });
-/// The columns: what each user is, and the rule, as the needs that he meets.
+/// Each kind of user, with the needs that it meets.
 const USERS = {
   root: { meets: ["root", "no role", "both", "read", "write", "either", "login"] },
   management: { meets: [], user_type: "management" },
@@ -53,18 +53,18 @@ for (const column of Object.keys(USERS)) {
   connections[column] = await open(loginOf(column)).catch((refusal) => assert.match(refusal.message, /Authorization Violation/));
   connections[column]?.closed().then(() => assert.fail(`the connection of ${column} was ended`));
 }
-const [head, , ...rows] = readFileSync(new URL("../../../../../docs/reference/nats-permissions.md", import.meta.url), "utf8")
+const [, , ...rows] = readFileSync(new URL("../../../../../docs/reference/nats-permissions.md", import.meta.url), "utf8")
   .split("\n")
   .filter((line) => line.startsWith("|") && !/^\| (MQTT|AMQP|gRPC) /.test(line))
   .map((line) => line.split("|").slice(1, -1).map((cell) => cell.replaceAll("`", "").trim()));
-assert.deepEqual(head.slice(2), Object.keys(USERS));
+assert.notEqual(rows.length, 0, "the table has rows");
 
 // What must not happen is tried before what must, and looked at when all of that has happened.
 const forbidden = [];
-for (const [row, [what, needs, ...cells]] of rows.entries()) {
+for (const [row, [what, needs]] of rows.entries()) {
   const columns = Object.keys(USERS);
   const allowed = columns.filter((column) => USERS[column].meets.includes(needs));
-  assert.deepEqual(cells, columns.map((column) => (allowed.includes(column) ? "yes" : "–")), `${what} follows the rule`);
+  assert.ok(allowed.length > 0 || ["gateway", "a node"].includes(needs), `${what} needs "${needs}", which is unknown`);
   const attempt = async (column) => {
     const cell = new Cell(`cell${row}-${loginOf(column)}`, loginOf(column), connections[column], root, call);
     const happened = await trialOf(what)(cell);
@@ -77,7 +77,7 @@ for (const [row, [what, needs, ...cells]] of rows.entries()) {
 const breaches = [];
 for (const { happened, told } of forbidden) if (await happened()) breaches.push(told());
 assert.deepEqual(breaches, []);
-console.log(`${rows.length} rows of ${head.length - 2} cells hold`);
+console.log(`${rows.length} rows of ${Object.keys(USERS).length} cells hold`);
 
 // The cluster serves other tests next, and hundreds of streams would slow down each of its restarts.
 const cleaner = new Cell("cleaner", "root", root, root, call);

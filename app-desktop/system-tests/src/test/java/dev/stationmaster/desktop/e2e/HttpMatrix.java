@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -16,8 +17,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/// Reads `http-permissions.md`, and tries its cells on one port.
+/// Reads `http-permissions.txt`, and tries its cells on one port.
 final class HttpMatrix {
+    private static final String FILE = "app-desktop/system-tests/src/test/resources/http-permissions.txt";
     private static final Pattern WORD = Pattern.compile("\\$([a-z0-9]+)");
     private static final Map<String, Integer> STATUS =
             Map.of("yes", 200, "less", 200, "no", 403, "out", 401, "400", 400, "404", 404, "406", 406);
@@ -58,16 +60,21 @@ final class HttpMatrix {
     HttpMatrix(String port, String url, List<HttpLogin> columns) throws IOException {
         this.url = url;
         this.columns = columns;
-        this.rows = Files.readAllLines(Product.root().resolve("docs/reference/http-permissions.md")).stream()
+        this.rows = table(FILE, port)
+                .map(cells -> new Row(cells.get(1), cells.subList(2, 9), cells.get(9), cells.get(10)))
+                .toList();
+    }
+
+    /// The cells of each row in a port's table, from index 1.
+    static Stream<List<String>> table(String file, String port) throws IOException {
+        return Files.readAllLines(Checkout.path(file)).stream()
                 .dropWhile(line -> !line.endsWith("port " + port))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))
                 .filter(line -> line.startsWith("| `"))
                 .map(line -> Stream.of(line.replace("`", "").split("\\|"))
                         .map(String::strip)
-                        .toList())
-                .map(cells -> new Row(cells.get(1), cells.subList(2, 9), cells.get(9), cells.get(10)))
-                .toList();
+                        .toList());
     }
 
     List<Row> rows() {
@@ -83,7 +90,7 @@ final class HttpMatrix {
                 .forEachEntry((path, methods) -> methods.propertyNames()
                         .forEach(method -> routes.add(method.toUpperCase(Locale.ROOT) + " " + path)));
         assertThat(rows.stream().map(Row::call).distinct())
-                .as("rows of docs/reference/http-permissions.md")
+                .as("rows of %s", FILE)
                 .containsExactlyInAnyOrderElementsOf(routes);
     }
 

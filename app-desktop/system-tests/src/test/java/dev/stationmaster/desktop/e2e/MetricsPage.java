@@ -1,13 +1,18 @@
 package dev.stationmaster.desktop.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Generates `metrics.md`. Names, types and labels come from the baseline, so that the page does not depend on the
 /// state of the scraped cluster; help texts come from the scrape.
@@ -32,13 +37,24 @@ final class MetricsPage {
                 types.put(parts[0], parts[1]);
             }
         }
+        names(".*_count")
+                .filter(name -> types.get(name).matches("summary|histogram"))
+                .toList()
+                .forEach(this::mergeFamily);
         HELP.matcher(scrape)
                 .results()
                 .forEach(line -> help.put(line.group(1), line.group(2).strip()));
     }
 
+    /// Replaces the series of a summary or histogram with one entry under their common name.
+    private void mergeFamily(String count) {
+        String family = count.replaceFirst("_count$", "");
+        types.put(family, types.get(count));
+        labels.put(family, labels.get(count));
+        Stream.of("_bucket", "_count", "_max", "_sum").forEach(suffix -> types.remove(family + suffix));
+    }
+
     String text() {
-        String mirrored = MIRRORED.pattern();
         return """
             # Metrics
 
@@ -47,34 +63,75 @@ final class MetricsPage {
             The gateway serves these metrics in Prometheus text format at `/metrics` on port 7777. A value that is unknown is
             omitted, not reported as 0.
 
+            A summary has the series `NAME_count` and `NAME_sum`, and the gauge `NAME_max`. A histogram also has `NAME_bucket`, with
+            the label `le`.
+
             ## Cluster, stations and consumer groups
 
+            %s
+            ## JetStream
+
+            %s
+            %s
             %s
             ## Monitoring port
 
             Each node's monitoring port (8222) serves JSON as nats-server does. The gateway exports the
-            numeric fields of `/varz`, `/connz`, `/subsz` and `/routez` as `memphis_ENDPOINT_FIELD`, with the meaning they have
-            in nats-server. A text field is exported as the constant 1 with a `value` label. A cluster of several nodes
-            has additional fields.
+            numeric fields of `/varz`, `/connz`, `/subsz` and `/routez` as `memphis_ENDPOINT_FIELD`, with the label `server_id`
+            and the meaning they have in nats-server. A text field is exported as the constant 1 with a `value` label. The traffic,
+            pending bytes and subscriptions of `connz` are sums over the open connections that it lists. A cluster of several
+            nodes has additional fields.
 
+            | endpoint | type | fields |
+            | --- | --- | --- |
             %s
             ## Gateway process
 
-            %s""".formatted(table("(?!" + mirrored + ")memphis_.*"), table(mirrored), table("(?!memphis_).*"));
+            %s""".formatted(
+                        table("memphis_(?!(varz|connz|subsz|routez|server|stream|consumer)_).*"),
+                        tableWithSharedLabels("memphis_server_"),
+                        tableWithSharedLabels("memphis_stream_"),
+                        tableWithSharedLabels("memphis_consumer_"),
+                        mirroredRows(),
+                        table("(?!memphis_).*"));
     }
 
     private String table(String namePattern) {
-        return types.keySet().stream()
-                .filter(name -> name.matches(namePattern))
-                .map(this::row)
+        return names(namePattern)
+                .map(name -> "| `%s` | %s | %s | %s |\n"
+                        .formatted(name, types.get(name), code(labels.get(name)), help.getOrDefault(name, "")))
                 .collect(Collectors.joining("", "| metric | type | labels | help |\n| --- | --- | --- | --- |\n", ""));
     }
 
-    private String row(String name) {
-        String family =
-                types.get(name).matches("summary|histogram") ? name.replaceFirst("_(bucket|count|sum)$", "") : name;
-        String labelNames =
-                labels.get(name).stream().map(label -> "`" + label + "`").collect(Collectors.joining(", "));
-        return "| `%s` | %s | %s | %s |\n".formatted(name, types.get(name), labelNames, help.getOrDefault(family, ""));
+    private String tableWithSharedLabels(String prefix) {
+        List<Set<String>> shared =
+                names(prefix + ".*").map(labels::get).distinct().toList();
+        assertThat(shared).as("label sets of %s*", prefix).hasSize(1);
+        String header = "`%s*` has the labels %s.\n\n| metric | type | help |\n| --- | --- | --- |\n"
+                .formatted(prefix, code(shared.getFirst()));
+        return names(prefix + ".*")
+                .map(name -> "| `%s` | %s | %s |\n".formatted(name, types.get(name), help.getOrDefault(name, "")))
+                .collect(Collectors.joining("", header, ""));
+    }
+
+    private String mirroredRows() {
+        Map<String, List<String>> fields = new TreeMap<>();
+        names(MIRRORED.pattern()).forEach(name -> {
+            String[] parts = name.split("_", 3);
+            String type = labels.get(name).contains("value") ? "gauge, text" : types.get(name);
+            fields.computeIfAbsent("`" + parts[1] + "` | " + type, _ -> new ArrayList<>())
+                    .add(parts[2]);
+        });
+        return fields.entrySet().stream()
+                .map(row -> "| %s | %s |\n".formatted(row.getKey(), code(row.getValue())))
+                .collect(Collectors.joining());
+    }
+
+    private Stream<String> names(String pattern) {
+        return types.keySet().stream().filter(name -> name.matches(pattern));
+    }
+
+    private static String code(Collection<String> names) {
+        return names.stream().map(name -> "`" + name + "`").collect(Collectors.joining(", "));
     }
 }

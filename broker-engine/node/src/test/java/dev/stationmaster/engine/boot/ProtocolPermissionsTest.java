@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Tries each cell of the MQTT, AMQP and gRPC rows in nats-permissions.md, and looks at what the station holds.
+/// Tries the MQTT, AMQP and gRPC rows in nats-permissions.md as each kind of user, and looks at what the station holds.
 @IntegrationTest
 class ProtocolPermissionsTest {
     private static final List<String> USERS =
@@ -69,9 +69,9 @@ class ProtocolPermissionsTest {
         cluster.createStation(station, 1);
 
         long effects = 0;
-        for (int column = 0; column < USERS.size(); column++) {
-            String user = USERS.get(column);
-            boolean isAllowed = row.get(column + 2).equals("yes");
+        for (String user : USERS) {
+            boolean isAllowed =
+                    List.of("root", "no-role", "both", row.get(1) + "-only").contains(user);
             effects += isAllowed ? 1 : 0;
 
             assertThat(succeeds(protocol, user, station, publishes)).as(user).isEqualTo(isAllowed);
