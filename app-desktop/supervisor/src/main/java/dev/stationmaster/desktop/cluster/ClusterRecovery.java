@@ -90,7 +90,7 @@ public final class ClusterRecovery implements AutoCloseable {
         lock.close();
     }
 
-    private static String describe(QuorumRecovery.GroupPlan group) {
+    static String describe(QuorumRecovery.GroupPlan group) {
         String state = "Raft group " + group.group() + ": " + group.intact() + " of "
                 + group.members().size() + " replicas intact; ";
         if (group.source() == 0) {
@@ -98,7 +98,10 @@ public final class ClusterRecovery implements AutoCloseable {
         }
         String source = state + "continues from node " + group.source() + " at log index " + group.lastIndex() + ". ";
         if (group.isComplete()) {
-            return source + "Nothing is lost.";
+            return source
+                    + (group.intact() == 1
+                            ? "Nothing is lost."
+                            : "Nothing is lost unless the replicas have diverged; they are not compared.");
         }
         return source
                 + (group.group().equals("meta")
