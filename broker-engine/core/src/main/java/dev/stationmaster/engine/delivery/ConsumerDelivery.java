@@ -571,10 +571,10 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         } else if (wasDeliveredByAnother(sequence, ackSubject)) {
             settled = state.settleAhead(sequence);
             cursor.invalidate();
-            backlog.passSettledAhead();
         } else {
             return false;
         }
+        backlog.passSettledAhead();
         if (settled > 0) {
             if (config.ackPolicy() == AckPolicy.EXPLICIT) {
                 recorder.setDisposition(sequence, disposition);

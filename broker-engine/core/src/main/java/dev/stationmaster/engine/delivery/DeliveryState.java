@@ -381,8 +381,9 @@ public final class DeliveryState {
         }
     }
 
-    boolean hasSettledAhead() {
-        return !ahead.isEmpty();
+    /// The lowest one above the delivered mark; 0 for none.
+    long firstSettledAhead() {
+        return ahead.isEmpty() ? 0 : ahead.next(deliveredStream + 1);
     }
 
     /// Whether the message was settled before it could be delivered here.

@@ -46,15 +46,20 @@ final class StreamBacklog implements WaitingMessages {
         return cursor.next(consumer.messages);
     }
 
-    /// Moves past the messages that were settled before they could be delivered here.
+    /// Moves past the messages that were settled before they could be delivered here, also if retention has removed
+    /// them since.
     void passSettledAhead() {
-        while (state.hasSettledAhead()) {
+        for (long first = state.firstSettledAhead(); first != 0; first = state.firstSettledAhead()) {
             long next = cursor.nextSequence();
-            if (!state.isSettledAhead(next)) {
+            if (state.isSettledAhead(next)) {
+                cursor.onDelivered(next);
+                state.skipTo(next);
+            } else if ((next == 0 || first < next) && !partition.has(first)) {
+                state.skipTo(first);
+            } else {
                 return;
             }
-            cursor.onDelivered(next);
-            state.skipTo(next);
+            consumer.recorder.changed();
             // Otherwise the delivery record would have a gap that nothing explains.
             consumer.note(Kind.MOVED, null, 0, 0, consumer.context.ticker());
         }

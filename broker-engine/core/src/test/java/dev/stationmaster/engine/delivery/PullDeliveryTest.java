@@ -817,6 +817,29 @@ class PullDeliveryTest {
     }
 
     @Test
+    void theAckFloorPassesMessagesThatWereSettledAndRemovedBeforeTheNewLeaderReachedThem() {
+        world.consumer("S", "d", "");
+        world.group.advance(1);
+        world.store("S", "s.a", 3);
+        world.pull("S", "d", "I", "3");
+        List<Message> got = world.messages("I");
+        changeLeader();
+        for (int sequence : List.of(2, 3)) {
+            world.send(got.get(sequence - 1).reply(), "confirmation", "+ACK");
+            world.group.partitions.get("S").remove(sequence);
+        }
+
+        world.pull("S", "d", "I", "1");
+        world.send(world.messages("I").getFirst().reply(), "confirmation", "+ACK");
+
+        assertThat(world.info("S", "d").get("ack_floor").get("stream_seq").asInt())
+                .isEqualTo(3);
+        world.store("S", "s.a", 1);
+        world.pull("S", "d", "I", "2");
+        assertThat(world.got("I")).isEqualTo("#4*1(0)");
+    }
+
+    @Test
     void withAckPolicyAllSuchAnAnswerSettlesEverythingBefore() {
         world.call(
                 "$JS.API.CONSUMER.DURABLE.CREATE.S.d",
