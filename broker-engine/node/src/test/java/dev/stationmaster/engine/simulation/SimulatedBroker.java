@@ -26,6 +26,7 @@ final class SimulatedBroker {
     private long wallClockBeforeJumps;
     private boolean damaged;
     private boolean needsSnapshot;
+    private long snapshotIndexMin;
     private int crashes;
 
     /// Whether the broker runs its replica or installs a snapshot.
@@ -107,18 +108,19 @@ final class SimulatedBroker {
     }
 
     /// Replaces the files by a peer's checkpoint at or above this index. A running replica keeps running, and voting,
-    /// until that checkpoint is pinned.
+    /// until that checkpoint is pinned. A later leader may need only a lower index.
     void requestSnapshot(long index) {
+        snapshotIndexMin = needsSnapshot ? Math.min(snapshotIndexMin, index) : index;
         if (!needsSnapshot) {
             needsSnapshot = true;
             timeline.note(node, "needs a snapshot");
-            fetchSnapshot(index, crashes);
+            fetchSnapshot(crashes);
         }
     }
 
     /// Tries until a snapshot is installed or the broker crashes.
-    private void fetchSnapshot(long index, int crashesBefore) {
-        SnapshotTransfer transfer = SnapshotTransfer.begin(simulation, node, index);
+    private void fetchSnapshot(int crashesBefore) {
+        SnapshotTransfer transfer = SnapshotTransfer.begin(simulation, node, snapshotIndexMin);
         timeline.after(timeline.millis(100, 700), () -> {
             if (crashes != crashesBefore) {
                 return;
@@ -126,7 +128,7 @@ final class SimulatedBroker {
             if (transfer != null && transfer.isReady(store.base().index())) {
                 install(transfer);
             } else {
-                fetchSnapshot(index, crashesBefore);
+                fetchSnapshot(crashesBefore);
             }
         });
     }

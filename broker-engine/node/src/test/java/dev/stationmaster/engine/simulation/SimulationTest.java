@@ -20,6 +20,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Runs the deterministic simulation (testing.md) and proves its checker.
@@ -111,6 +112,17 @@ class SimulationTest {
         MoveSimulation run = MoveSimulation.run(seed);
         requireNoViolation(seed, run.timeline, SimulationTest.class);
         disturbed.addAll(run.disturbedSteps);
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "2695794506, the ack floor passes messages that a work queue removed before this leader reached them",
+        "2695796120, a replica accepts the older snapshot of a later leader"
+    })
+    void aRareCaseMakesProgress(long seed, String description) {
+        assertThat(Simulation.run(seed, Seams.UNCHANGED).timeline.violation())
+                .as(description)
+                .isNull();
     }
 
     @Test
