@@ -108,7 +108,7 @@ export function partsOf(test) {
 }
 
 /** Source that has long variants or repetitions, or that can skip a test, for example without a tool that only a part installs. */
-const DIFFERS_IN_LONG_RUN = /TestRun\W+(isLong|repetitions)|LongRunOnly|stationmaster\.long|\.Assumptions\b|\.api\.condition\.|TestAbortedException/;
+const DIFFERS_IN_LONG_RUN = /TestRun\W+(isLong|repetitions)|LongRunOnly|stationmaster\.long|\.Assumptions\b|\.api\.condition\.|TestAbortedException|OrSkip\(/;
 
 /** The classes that a part runs. @param {Part} part @param {import("./checkout.mjs").TestClass[]} all */
 export function classesOf(part, all) {

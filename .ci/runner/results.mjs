@@ -50,7 +50,7 @@ export function currentCommit() {
 }
 
 /** Whether the working tree equals a result's commit, apart from the results. @param {string} commit */
-const isCurrent = (commit) => !commit.endsWith("+") && git("diff", "--quiet", commit, ...OTHER_FILES) !== undefined;
+const isCurrent = (commit) => ![commit, currentCommit()].some((name) => name.endsWith("+")) && git("diff", "--quiet", commit, ...OTHER_FILES) !== undefined;
 
 /**
  * The parts that have not passed on this code: first those that failed, then those without a result, then the oldest.
