@@ -178,6 +178,7 @@ final class GroupStateMachine extends BaseStateMachine {
                     "its term and vote cannot be written to " + files.vote().path() + ": " + e.getMessage());
             throw e;
         }
+        mark.onVoteStored();
         votes.onStored(Duration.ofNanos(System.nanoTime() - start));
     }
 

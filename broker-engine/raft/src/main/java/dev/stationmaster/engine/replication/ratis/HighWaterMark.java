@@ -22,33 +22,39 @@ final class HighWaterMark implements Closeable {
     private final Path path;
     private final RandomAccessFile file;
 
+    /// Its lock is held during a renewal, and taken before `this`.
+    private final Sentinel sentinel;
+
     /// Written under `this`, and read without it because a write can hang.
     private volatile MarkRecord current;
 
     private volatile long committed;
     private volatile boolean dirty;
+    private volatile boolean changedSinceRenewal;
     private boolean closed;
 
-    private HighWaterMark(Path path, RandomAccessFile file, MarkRecord initial) {
-        this.path = path;
+    private HighWaterMark(Path groupDirectory, RandomAccessFile file, MarkRecord initial) {
+        this.path = groupDirectory.resolve(FILE);
         this.file = file;
+        this.sentinel = new Sentinel(groupDirectory);
         this.current = initial;
         this.committed = initial.committed();
     }
 
     /// Stores `initial`, with the provenance of these files and of this boot.
     static HighWaterMark open(Path groupDirectory, MarkRecord initial) throws IOException {
-        Path path = groupDirectory.resolve(FILE);
         Files.createDirectories(groupDirectory);
-        RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw");
+        RandomAccessFile file = new RandomAccessFile(groupDirectory.resolve(FILE).toFile(), "rw");
         try {
             if (file.length() == 0 || !Files.exists(groupDirectory.resolve(STAMP))) {
                 WholeFile.write(groupDirectory.resolve(STAMP));
             }
-            file.setLength(initial.encode().length);
-            HighWaterMark mark = new HighWaterMark(path, file, initial);
+            HighWaterMark mark = new HighWaterMark(groupDirectory, file, initial);
             mark.write(initial.withProvenance(provenance(groupDirectory), Provenance.ofBoot()));
+            // After the write, so that a crash does not leave a shorter record padded with zeros.
+            file.setLength(initial.encode().length);
             mark.force();
+            mark.renewSentinel();
             return mark;
         } catch (IOException | RuntimeException e) {
             file.close();
@@ -58,6 +64,13 @@ final class HighWaterMark implements Closeable {
 
     static long provenance(Path groupDirectory) throws IOException {
         return Provenance.ofFiles(groupDirectory.resolve(FILE), groupDirectory.resolve(STAMP));
+    }
+
+    /// Whether the files in the directory are not those beside which `mark` was written, or have advanced since.
+    static boolean isCopy(Path groupDirectory, MarkRecord mark) throws IOException {
+        return mark.sentinel() == Provenance.UNKNOWN
+                ? mark.files() != provenance(groupDirectory)
+                : mark.sentinel() != new Sentinel(groupDirectory).identity();
     }
 
     MarkRecord current() {
@@ -82,6 +95,10 @@ final class HighWaterMark implements Closeable {
         update(mark -> mark.withIndexes(Math.min(index - 1, mark.acknowledged()), committed));
     }
 
+    void onVoteStored() {
+        changedSinceRenewal = true;
+    }
+
     void onTermLearned(long term) throws IOException {
         update(mark -> mark.withVotesUpTo(Math.max(term, mark.votedUpToTerm())));
         force();
@@ -97,6 +114,39 @@ final class HighWaterMark implements Closeable {
     /// The log is closed and durable.
     void onLogClosed() throws IOException {
         update(mark -> mark.withFlags(mark.flags() | MarkRecord.CLOSED).withIndexes(mark.acknowledged(), committed));
+        renewSentinel();
+    }
+
+    /// Whether a copy with the current sentinel can lack an acknowledgement or a vote.
+    boolean needsRenewal() {
+        return changedSinceRenewal;
+    }
+
+    /// Makes all earlier copies of the files recognizable. The mark names no sentinel while that is replaced, so a
+    /// crash does not make the files look like a copy.
+    void renewSentinel() throws IOException {
+        synchronized (sentinel) {
+            changedSinceRenewal = false;
+            if (!sentinel.isSupported()) {
+                return;
+            }
+            long recorded = current.sentinel();
+            if (recorded != Provenance.UNKNOWN) {
+                if (recorded != sentinel.identity()) {
+                    // A copy was restored over the open files. The next start must see that.
+                    return;
+                }
+                recordSentinel(Provenance.UNKNOWN);
+                file.getFD().sync();
+            }
+            checkOpen();
+            recordSentinel(sentinel.replace());
+        }
+    }
+
+    private synchronized void recordSentinel(long identity) throws IOException {
+        checkOpen();
+        write(current.withSentinel(identity));
     }
 
     boolean needsSync() {
@@ -124,10 +174,15 @@ final class HighWaterMark implements Closeable {
     }
 
     private synchronized void update(UnaryOperator<MarkRecord> change) throws IOException {
+        checkOpen();
+        write(change.apply(current));
+        changedSinceRenewal = true;
+    }
+
+    private synchronized void checkOpen() throws IOException {
         if (closed) {
             throw new IOException(path + " is closed");
         }
-        write(change.apply(current));
     }
 
     private void write(MarkRecord next) throws IOException {
@@ -137,9 +192,14 @@ final class HighWaterMark implements Closeable {
         dirty = true;
     }
 
+    /// Waits for a renewal, which would otherwise replace the sentinel of the reopened replica.
     @Override
-    public synchronized void close() throws IOException {
-        closed = true;
-        file.close();
+    public void close() throws IOException {
+        synchronized (sentinel) {
+            synchronized (this) {
+                closed = true;
+                file.close();
+            }
+        }
     }
 }

@@ -19,7 +19,7 @@ record LogAssessment(ValidPrefix log, @Nullable MarkRecord mark, VoteFile.@Nulla
                 ValidPrefix.read(files.logDirectory(), checkpoint),
                 mark,
                 files.vote().read().orElse(null),
-                mark != null && mark.files() != HighWaterMark.provenance(files.directory()));
+                mark != null && HighWaterMark.isCopy(files.directory(), mark));
     }
 
     /// Damage that no crash explains, and that may have destroyed acknowledged entries.

@@ -89,6 +89,7 @@ final class LogRecovery {
                 found.committedIndex(),
                 before == null ? 0 : before.votedUpToTerm(),
                 Provenance.UNKNOWN,
+                Provenance.UNKNOWN,
                 Provenance.UNKNOWN);
     }
 

@@ -31,7 +31,8 @@ final class Provenance {
     }
 
     /// Changes when the files are replaced by copies, because a copy keeps neither the inode nor its change time. It
-    /// survives renaming their directory, and also rolling back the whole file system.
+    /// survives renaming their directory, and also rolling back the whole file system. It needlessly changes with their
+    /// owner or mode, so it counts only where a [Sentinel] is unknown. Release 0.4.0 knows nothing else.
     ///
     /// @param overwritten a file that is only ever written in place
     /// @param constant a file that is never written
@@ -45,7 +46,7 @@ final class Provenance {
         }
     }
 
-    private static long fingerprint(String text) {
+    static long fingerprint(String text) {
         return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).getMostSignificantBits();
     }
 }

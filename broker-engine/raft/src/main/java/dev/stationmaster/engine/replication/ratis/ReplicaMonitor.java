@@ -21,6 +21,7 @@ final class ReplicaMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaMonitor.class);
     private static final int TICKS_PER_SYNC = 4;
     private static final int IDLE_TICKS_PER_WATCH = 10;
+    private static final int SYNCS_PER_RENEWAL = 10;
 
     static final Duration IDLE_PERIOD = DiskWatch.PERIOD.multipliedBy(TICKS_PER_SYNC);
 
@@ -36,6 +37,7 @@ final class ReplicaMonitor {
     private final Job resigning = new Job();
     private final Job polling = new Job();
     private final Job syncing = new Job();
+    private final Job renewing = new Job();
     private final Job scrubbing = new Job();
     private final Job purging = new Job();
 
@@ -45,6 +47,9 @@ final class ReplicaMonitor {
 
     /// Confined to the caller of [#tick].
     private long ticks;
+
+    /// Confined to the caller of [#tick].
+    private long syncsSinceRenewal;
 
     ReplicaMonitor(RatisLog log, RaftServer.Division division, RaftFiles files, LogScrub scrub, MemberPoll poll) {
         this.log = log;
@@ -98,6 +103,13 @@ final class ReplicaMonitor {
     private void maintainFiles(Executor background) {
         if (machine.mark().needsSync()) {
             syncing.start(background, () -> guard.disk().watch(machine.mark()::sync));
+        }
+        if (++syncsSinceRenewal >= SYNCS_PER_RENEWAL && machine.mark().needsRenewal()) {
+            syncsSinceRenewal = 0;
+            renewing.start(background, () -> {
+                machine.mark().renewSentinel();
+                machine.mark().sync();
+            });
         }
         if (scrub.isDue()) {
             scrubbing.start(background, scrub::run);

@@ -133,6 +133,10 @@ final class FaultyNode {
         return running.replica();
     }
 
+    GroupStateMachine machine() {
+        return GroupStateMachine.of(running.division());
+    }
+
     void hangDisk() {
         fsync.open = resumed;
     }

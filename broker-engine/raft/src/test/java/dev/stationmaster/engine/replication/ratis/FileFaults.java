@@ -1,5 +1,9 @@
 package dev.stationmaster.engine.replication.ratis;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.stationmaster.engine.storage.FileTrees;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -9,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -29,6 +35,7 @@ final class FileFaults {
                 markFile,
                 mark.withIndexes(acknowledged, Math.min(acknowledged, mark.committed()))
                         .withProvenance(mark.files(), Provenance.UNKNOWN)
+                        .withSentinel(files.mark().orElseThrow().sentinel())
                         .encode());
 
         List<SegmentFile> segments = SegmentFile.list(files.logDirectory());
@@ -89,6 +96,32 @@ final class FileFaults {
             channel.read(one, offset);
             channel.write(ByteBuffer.wrap(new byte[] {(byte) (one.get(0) ^ (1 << bit))}), offset);
         }
+    }
+
+    /// Runs a shell script in `workingDirectory`, with the replica's directory in `$LIVE`.
+    static void run(String script, RaftFiles files, Path workingDirectory) throws IOException {
+        awaitLaterFileTime(workingDirectory);
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", script)
+                .directory(workingDirectory.toFile())
+                .redirectErrorStream(true);
+        shell.environment().put("LIVE", files.directory().toString());
+        Process process = shell.start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        int status = process.onExit().join().exitValue();
+        assertThat(status).as("%s: %s", script, output).isZero();
+    }
+
+    /// File times advance in steps of some milliseconds.
+    static void awaitLaterFileTime(Path directory) throws IOException {
+        Path probe = directory.resolve("clock");
+        FileTime before = Files.getLastModifiedTime(Files.writeString(probe, "x"));
+        await().pollInterval(Duration.ofMillis(5))
+                .until(() -> Files.getLastModifiedTime(Files.writeString(probe, "x")), now -> !now.equals(before));
+    }
+
+    static boolean hasBirthTimes(Path directory) throws IOException {
+        Path probe = Files.setLastModifiedTime(Files.createTempFile(directory, "birth", ""), FileTime.fromMillis(0));
+        return !Files.getAttribute(probe, "creationTime").equals(FileTime.fromMillis(0));
     }
 
     /// Like `rm -r to; cp -a from to`.

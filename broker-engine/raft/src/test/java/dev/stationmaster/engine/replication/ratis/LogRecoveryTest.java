@@ -235,9 +235,23 @@ class LogRecoveryTest {
         Files.write(
                 files.configuration().path(), HexFormat.of().parseHex("fd7f1663ad200801220c0a0a0a086e322d6469736b32"));
 
-        assertThat(files.mark()).contains(new MarkRecord(MarkRecord.CLOSED | MarkRecord.ENTRIES_LOST, 14, 13, 2, 3, 4));
+        assertThat(files.mark())
+                .contains(new MarkRecord(MarkRecord.CLOSED | MarkRecord.ENTRIES_LOST, 14, 13, 2, 3, 4, 0));
         assertThat(files.vote().read()).contains(new VoteFile.Vote(7, "n2-a", true));
         assertThat(files.configuration().read()).contains(entry(0));
+    }
+
+    /// Release 0.4.0 reads the first 42 bytes, and the checksum from the end of the file.
+    @Test
+    void theSentinelFollowsTheFieldsOfTheFirstVersion() throws IOException {
+        MarkRecord mark = new MarkRecord(MarkRecord.CLOSED | MarkRecord.ENTRIES_LOST, 14, 13, 2, 3, 4, 5);
+        byte[] stored = HexFormat.of()
+                .parseHex("0105000000000000000e000000000000000d0000000000000002"
+                        + "000000000000000300000000000000040000000000000005540783b8");
+        Files.write(markFile, stored);
+
+        assertThat(files.mark()).contains(mark);
+        assertThat(mark.encode()).isEqualTo(stored);
     }
 
     private String recover(int members) throws IOException {
@@ -248,10 +262,13 @@ class LogRecoveryTest {
 
     private void losePowerAfter(long acknowledged, int flags) throws IOException {
         HighWaterMark.open(files.directory(), MarkRecord.EMPTY).close();
-        long provenance = HighWaterMark.provenance(files.directory());
+        MarkRecord opened = files.mark().orElseThrow();
         Files.write(
                 markFile,
-                new MarkRecord(flags, acknowledged, acknowledged, 0, provenance, Provenance.UNKNOWN).encode());
+                opened.withFlags(flags)
+                        .withIndexes(acknowledged, acknowledged)
+                        .withProvenance(opened.files(), Provenance.UNKNOWN)
+                        .encode());
     }
 
     private void write(String name, long first) throws IOException {
