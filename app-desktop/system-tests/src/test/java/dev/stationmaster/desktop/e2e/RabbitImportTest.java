@@ -171,6 +171,28 @@ class RabbitImportTest {
     }
 
     @Test
+    void aUserWhoMayWriteButNotConfigurePublishesAndChangesNothingElse() throws Exception {
+        Changes changes = send(request("""
+                {'users': [{'name': 'sensor', 'password': 'long enough'}],
+                 'permissions': [{'user': 'sensor', 'vhost': 'plant', 'configure': '^$', 'write': '^readings$', 'read': '^$'}],
+                 'exchanges': [{'name': 'readings', 'vhost': 'plant', 'type': 'fanout', 'durable': true}],
+                 'queues': [{'name': 'archive', 'vhost': 'plant', 'durable': true}],
+                 'bindings': [{'source': 'readings', 'vhost': 'plant', 'destination': 'archive', 'destination_type': 'queue'}]}"""));
+        assertThat(omitted(changes)).isEmpty();
+
+        Channel sensor = cluster.amqp("sensor", "long enough", "plant");
+        sensor.basicPublish("readings", "", null, new byte[4]);
+        sensor.waitForConfirmsOrDie(TIMEOUT.toMillis());
+
+        assertThat(cluster.amqp(ROOT, PASSWORD, "plant").messageCount("archive")).isOne();
+        assertThatThrownBy(() -> sensor.exchangeDelete("readings")).hasStackTraceContaining("ACCESS_REFUSED");
+        assertThatThrownBy(() -> cluster.amqp("sensor", "long enough", "plant").exchangeDeclare("new", "fanout"))
+                .hasStackTraceContaining("ACCESS_REFUSED");
+        assertThat(cluster.definitions().toString()).contains("publish:vhost.plant.readings");
+        assertThat(cluster.apply(cluster.definitions())).isEmpty();
+    }
+
+    @Test
     void whatExistsOtherwiseIsLeftUnchanged() {
         Changes changes = send(request("""
                 {'users': [{'name': 'root', 'password': 'taken over'}, {'name': 'shop'}, {'name': 'a b'}],
