@@ -3,11 +3,10 @@ package dev.stationmaster.engine.replication.ratis;
 import dev.stationmaster.engine.storage.FlushTarget;
 import dev.stationmaster.engine.storage.StorageException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
@@ -63,11 +62,11 @@ final class Sentinel {
     /// @return the identity of the new file, which is durable
     long replace() throws IOException {
         Files.deleteIfExists(path);
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
             // Differs from the birth time. It is later, because macOS would lower the birth time to an earlier one.
             Instant modified = Files.getLastModifiedTime(path).toInstant().plusMillis(1);
             Files.setLastModifiedTime(path, FileTime.from(modified));
-            channel.force(true);
+            file.getFD().sync();
             new FlushTarget(directory).flush();
         } catch (IOException | StorageException e) {
             LOG.debug("{} cannot be created; will retry at the next renewal: {}", path, e.toString());
