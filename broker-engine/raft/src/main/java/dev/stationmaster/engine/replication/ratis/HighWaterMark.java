@@ -115,6 +115,7 @@ final class HighWaterMark implements Closeable {
     void onLogClosed() throws IOException {
         update(mark -> mark.withFlags(mark.flags() | MarkRecord.CLOSED).withIndexes(mark.acknowledged(), committed));
         renewSentinel();
+        sync();
     }
 
     /// Whether a copy with the current sentinel can lack an acknowledgement or a vote.
