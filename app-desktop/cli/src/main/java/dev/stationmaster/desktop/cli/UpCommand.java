@@ -21,7 +21,6 @@ import dev.stationmaster.desktop.cluster.TlsChoice;
 import dev.stationmaster.gateway.Environment;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -125,8 +124,9 @@ final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--allow-origin",
             paramLabel = "URL",
-            description = "Allow browser requests from this origin, in addition to local ones. Repeatable.")
-    private List<String> allowedOrigins = new ArrayList<>();
+            description = "Allow browser requests from this origin, in addition to local ones. Repeatable."
+                    + " Saved for later starts; 'none' clears the list.")
+    private @Nullable List<String> allowedOrigins;
 
     @Option(
             names = "--trusted-proxy",
@@ -331,7 +331,7 @@ final class UpCommand implements Callable<Integer> {
     private ClusterOptionsBuilder withCommonSettings(ClusterOptionsBuilder builder) {
         return builder.nodes(Optional.ofNullable(nodes))
                 .sync(Optional.ofNullable(sync))
-                .allowedOrigins(allowedOrigins)
+                .allowedOrigins(List.of("none").equals(allowedOrigins) ? List.of() : allowedOrigins)
                 .tls(new TlsChoice(tls, whole(certificate), whole(key), whole(authorities)))
                 .nodeMemory(Optional.ofNullable(nodeMemory))
                 .trustedProxies(Optional.ofNullable(trustedProxies)

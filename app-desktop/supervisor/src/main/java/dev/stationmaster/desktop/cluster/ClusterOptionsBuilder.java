@@ -15,7 +15,7 @@ public final class ClusterOptionsBuilder {
     private Optional<String> password = Optional.empty();
     private Optional<String> sync = Optional.empty();
     private Optional<String> postgresUrl = Optional.empty();
-    private List<String> allowedOrigins = List.of();
+    private @Nullable List<String> allowedOrigins;
     private Optional<String> token = Optional.empty();
     private TlsChoice tls = TlsChoice.UNSAID;
     private Optional<String> nodeMemory = Optional.empty();
@@ -68,7 +68,8 @@ public final class ClusterOptionsBuilder {
         return this;
     }
 
-    public ClusterOptionsBuilder allowedOrigins(List<String> value) {
+    /// @param value null for the saved origins
+    public ClusterOptionsBuilder allowedOrigins(@Nullable List<String> value) {
         allowedOrigins = value;
         return this;
     }
@@ -103,7 +104,7 @@ public final class ClusterOptionsBuilder {
         return this;
     }
 
-    /// @throws ClusterException if a value is not valid, or the saved address cannot be read
+    /// @throws ClusterException if a value is not valid, or the saved settings cannot be read
     public ClusterOptions build() {
         return new ClusterOptions(
                 data,
@@ -114,7 +115,7 @@ public final class ClusterOptionsBuilder {
                 password,
                 sync,
                 postgresUrl,
-                allowedOrigins,
+                allowedOrigins == null ? SavedNetwork.read(data).allowedOrigins() : allowedOrigins,
                 token,
                 tls,
                 nodeMemory,

@@ -147,7 +147,8 @@ public final class DetachedSupervisor {
         options.sync().ifPresent(sync -> words.addAll(List.of("--sync", sync)));
         options.nodeMemory().ifPresent(size -> words.addAll(List.of("--node-memory", size)));
         options.diskLimit().ifPresent(size -> words.addAll(List.of("--disk-limit", size)));
-        options.allowedOrigins().forEach(origin -> words.addAll(List.of("--allow-origin", origin)));
+        List<String> origins = options.allowedOrigins().isEmpty() ? List.of("none") : options.allowedOrigins();
+        origins.forEach(origin -> words.addAll(List.of("--allow-origin", origin)));
         options.trustedProxies()
                 .ifPresent(proxies ->
                         words.add("--trusted-proxy=" + (proxies.isEmpty() ? "none" : String.join(",", proxies))));

@@ -40,6 +40,7 @@ public record LastStart(
                 .host(host)
                 .portsAuto(portsAuto)
                 .bases(bases())
+                .allowedOrigins(allowedOrigins)
                 .build());
     }
 

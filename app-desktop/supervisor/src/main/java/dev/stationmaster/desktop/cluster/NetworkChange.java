@@ -2,7 +2,6 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.gateway.contract.ClientProtocol;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -101,15 +100,14 @@ public final class NetworkChange {
             after.write(data);
             return;
         }
-        List<String> origins = LastStart.read(data).allowedOrigins();
         cluster.stop();
         try {
-            start(after, origins);
+            start(after);
         } catch (InterruptedException cancelled) {
             before.write(data);
             throw cancelled;
         } catch (ClusterException failure) {
-            throw rollBack(before, origins, failure, rootPassword.isEmpty() ? "" : "Root keeps the new password. ");
+            throw rollBack(before, failure, rootPassword.isEmpty() ? "" : "Root keeps the new password. ");
         }
     }
 
@@ -118,7 +116,7 @@ public final class NetworkChange {
         SavedNetwork network = SavedNetwork.read(data);
         if (isRunning) {
             LastStart start = LastStart.read(data);
-            network = network.withHost(start.host()).withBases(start.bases());
+            network = network.withHost(start.host()).withBases(start.bases()).withOrigins(start.allowedOrigins());
             if (start.portsAuto()) {
                 network = network.withPorts(new ClusterPorts(PortChoice.saved(data)));
             }
@@ -179,16 +177,15 @@ public final class NetworkChange {
         }
     }
 
-    private void start(Saved settings, List<String> origins) throws InterruptedException {
+    private void start(Saved settings) throws InterruptedException {
         settings.write(data);
-        cluster.start(ClusterOptions.builder(data).allowedOrigins(origins).build());
+        cluster.start(ClusterOptions.standard(data));
     }
 
-    private ClusterException rollBack(Saved before, List<String> origins, ClusterException failure, String kept)
-            throws InterruptedException {
+    private ClusterException rollBack(Saved before, ClusterException failure, String kept) throws InterruptedException {
         String result;
         try {
-            start(before, origins);
+            start(before);
             result = "It is running with the previous settings again.";
         } catch (ClusterException again) {
             result = "It did not start with the previous settings either, and is stopped: " + again.text();

@@ -1,24 +1,34 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.engine.contract.AllowedOrigins;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The listen address and the ports that a start uses unless it is given others, stored in `network.json`. Immutable.
+/// The listen address, the ports and the allowed origins that a start uses unless it is given others, stored in
+/// `network.json`. Immutable.
 ///
 /// @param portBases node 1's ports by the keys of `--port-base`
 /// @param movedPorts single ports that replace what the bases give, by names such as `client-2`
-record SavedNetwork(int formatVersion, String host, Map<String, Integer> portBases, Map<String, Integer> movedPorts) {
+record SavedNetwork(
+        int formatVersion,
+        String host,
+        Map<String, Integer> portBases,
+        Map<String, Integer> movedPorts,
+        List<String> allowedOrigins) {
     private static final int FORMAT_VERSION = 1;
-    static final SavedNetwork DEFAULT = new SavedNetwork(FORMAT_VERSION, ClusterOptions.LOOPBACK, Map.of(), Map.of());
+    static final SavedNetwork DEFAULT =
+            new SavedNetwork(FORMAT_VERSION, ClusterOptions.LOOPBACK, Map.of(), Map.of(), List.of());
 
     /// The file, in which every field is optional.
     private record Stored(
             @Nullable Integer formatVersion,
             @Nullable String host,
             @Nullable Map<String, Integer> portBases,
-            @Nullable Map<String, Integer> movedPorts) {}
+            @Nullable Map<String, Integer> movedPorts,
+            @Nullable List<String> allowedOrigins) {}
 
     SavedNetwork {
         portBases = new TreeMap<>(portBases);
@@ -44,7 +54,17 @@ record SavedNetwork(int formatVersion, String host, Map<String, Integer> portBas
                 FORMAT_VERSION,
                 Objects.requireNonNullElse(stored.host(), ClusterOptions.LOOPBACK),
                 validate(stored.portBases(), data),
-                validate(stored.movedPorts(), data));
+                validate(stored.movedPorts(), data),
+                validateOrigins(Objects.requireNonNullElse(stored.allowedOrigins(), List.of()), data));
+    }
+
+    private static List<String> validateOrigins(List<String> origins, DataDirectory data) {
+        try {
+            // A null in the file is reported like any other invalid origin.
+            return new AllowedOrigins(false, origins.stream().map(String::valueOf).toList()).configured();
+        } catch (IllegalArgumentException cause) {
+            throw ClusterException.failed("SM-DATA-DAMAGED", data.networkFile() + ": " + cause.getMessage());
+        }
     }
 
     private static Map<String, Integer> validate(@Nullable Map<String, Integer> ports, DataDirectory data) {
@@ -74,7 +94,11 @@ record SavedNetwork(int formatVersion, String host, Map<String, Integer> portBas
     }
 
     SavedNetwork withHost(String newHost) {
-        return new SavedNetwork(formatVersion, newHost, portBases, movedPorts);
+        return new SavedNetwork(formatVersion, newHost, portBases, movedPorts, allowedOrigins);
+    }
+
+    SavedNetwork withOrigins(List<String> origins) {
+        return new SavedNetwork(formatVersion, host, portBases, movedPorts, origins);
     }
 
     /// Each base replaces all saved ports of its kind.
@@ -85,7 +109,7 @@ record SavedNetwork(int formatVersion, String host, Map<String, Integer> portBas
             newBases.put(key.word(), port);
             ClusterPorts.names(ClusterPorts.NODES_MAX, key).forEach(name -> newMoved.remove(name.toString()));
         });
-        return new SavedNetwork(formatVersion, host, newBases, newMoved);
+        return new SavedNetwork(formatVersion, host, newBases, newMoved, allowedOrigins);
     }
 
     /// Records each of these ports that the present settings would not give.
@@ -99,12 +123,12 @@ record SavedNetwork(int formatVersion, String host, Map<String, Integer> portBas
                 }
             }
         }
-        return new SavedNetwork(formatVersion, host, portBases, newMoved);
+        return new SavedNetwork(formatVersion, host, portBases, newMoved, allowedOrigins);
     }
 
     /// What to save once a start with these options and ports has succeeded.
     SavedNetwork afterStart(ClusterOptions options, ClusterPorts ports) {
-        SavedNetwork next = withHost(options.host());
+        SavedNetwork next = withHost(options.host()).withOrigins(options.allowedOrigins());
         return options.portsAuto() ? next : next.withBases(options.bases()).withPorts(ports);
     }
 }

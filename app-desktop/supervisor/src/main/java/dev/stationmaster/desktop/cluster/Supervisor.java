@@ -264,7 +264,7 @@ public final class Supervisor {
         try {
             SavedNetwork.read(options.data()).afterStart(options, ports).write(options.data());
         } catch (ClusterException failure) {
-            LOG.warn("Failed to save the address and ports for later starts: {}", failure.text());
+            LOG.warn("Failed to save the network settings for later starts: {}", failure.text());
         }
     }
 

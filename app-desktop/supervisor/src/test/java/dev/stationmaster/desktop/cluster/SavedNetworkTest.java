@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +69,29 @@ class SavedNetworkTest {
     }
 
     @Test
+    void originsAreSavedUntilTheyAreReplacedOrCleared() {
+        start(options().allowedOrigins(List.of("https://Shop.example:443")));
+        start(options().host("0.0.0.0"));
+        assertThat(options().build().allowedOrigins()).containsExactly("https://shop.example");
+
+        start(options().portsAuto(true).allowedOrigins(List.of("http://other.example")));
+        assertThat(options().build().allowedOrigins()).containsExactly("http://other.example");
+
+        assertThat(DetachedSupervisor.words(options().allowedOrigins(List.of()).build(), "--mode"))
+                .containsSequence("--allow-origin", "none");
+        start(options().allowedOrigins(List.of()));
+        assertThat(options().build().allowedOrigins()).isEmpty();
+    }
+
+    @Test
+    void originsInAFileOfVersion1AreRead() throws IOException {
+        Files.writeString(data.networkFile(), """
+                {"formatVersion": 1, "allowedOrigins": ["https://shop.example"]}""");
+
+        assertThat(options().build().allowedOrigins()).containsExactly("https://shop.example");
+    }
+
+    @Test
     void portsAutoNeitherUsesNorChangesTheSavedPorts() {
         start(options().bases(PortBases.parse("api=9100")));
 
@@ -102,6 +126,8 @@ class SavedNetworkTest {
             {"formatVersion": 2}            | has format version 2
             {"portBases": {"api": 70000}}   | port api must be between 1 and 65535, got 70000
             {"movedPorts": {"api": null}}   | port api must be between 1 and 65535, got null
+            {"allowedOrigins": ["shop"]}    | invalid allowed origin shop
+            {"allowedOrigins": [null]}      | invalid allowed origin null
             {"host":                        | is damaged
             """)
     void anUnusableFileIsNamed(String text, String problem) throws IOException {
