@@ -220,6 +220,7 @@ class HostFilesTest {
             "link" : 7222          | "link": 7223         | are 6222 and 7223, but members lists 6222 and 7222
             "ALWAYS"               | "sometimes"          | sync must be ALWAYS or INTERVAL
             "serverName" : [^,]*,  | ``                   | serverName is missing
+            "serverName" : [^,]*,  | /* a comment */      | serverName is missing
             "node" : 1,            | "node":1,"node":2,   | a field is repeated at line 2
             "hidden"               | hidden               | the file is not valid JSON at line
             "hidden"               | {"env": "SM_UNSET"}  | metadata.password refers to the environment variable SM_UNSET

@@ -25,6 +25,13 @@ class JsonFileTest {
         assertThat(JsonFile.read(file, Settings.class)).contains(new Settings("Gävle"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"// why\n{\"name\": \"a//#\"} /* end */", "{\"name\": \"a//#\", # why\n}"})
+    void commentsAndTrailingCommasAreAccepted(String text) throws IOException {
+        assertThat(JsonFile.read(Files.writeString(file(), text), Settings.class))
+                .contains(new Settings("a//#"));
+    }
+
     @Test
     void anotherEncodingIsNamedAsTheCause() throws IOException {
         Path file = Files.write(file(), "{\"name\": \"Gävle\"}".getBytes(Charset.forName("windows-1252")));
