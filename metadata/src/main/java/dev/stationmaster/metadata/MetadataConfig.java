@@ -21,9 +21,14 @@ public record MetadataConfig(String jdbcUrl, String user, String password, int p
         this(jdbcUrl, user, password, DEFAULT_POOL_SIZE);
     }
 
+    /// The URL for messages, with the values of `password` and `sslpassword` hidden.
+    public String redactedUrl() {
+        return jdbcUrl.replaceAll("(?i)(password=)[^&]*", "$1***");
+    }
+
     /// Without the password, so that it can be logged.
     @Override
     public String toString() {
-        return jdbcUrl + " as " + user;
+        return redactedUrl() + " as " + user;
     }
 }

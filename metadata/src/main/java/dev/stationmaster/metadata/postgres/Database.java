@@ -69,7 +69,7 @@ final class Database implements AutoCloseable {
     }
 
     Database(MetadataConfig config, Runnable beforeCall) {
-        this(poolConfig(config, Map.of()), config.jdbcUrl(), beforeCall);
+        this(poolConfig(config, Map.of()), config.redactedUrl(), beforeCall);
     }
 
     private Database(HikariConfig config, String jdbcUrl, Runnable beforeCall) {
@@ -85,9 +85,9 @@ final class Database implements AutoCloseable {
         pool.setInitializationFailTimeout(CONNECTION_WAIT.toMillis());
         pool.setConnectionTimeout(START_WAIT.toMillis());
         try {
-            return new Database(pool, config.jdbcUrl(), () -> {});
+            return new Database(pool, config.redactedUrl(), () -> {});
         } catch (HikariPool.PoolInitializationException cause) {
-            throw unavailable(config.jdbcUrl(), cause);
+            throw unavailable(config.redactedUrl(), cause);
         }
     }
 

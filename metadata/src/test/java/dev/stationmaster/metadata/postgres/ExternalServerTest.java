@@ -80,11 +80,16 @@ class ExternalServerTest {
 
     @Test
     void aRejectedLoginNamesTheServersReason() {
-        MetadataConfig wrong = new MetadataConfig(shared.jdbcUrl(), shared.user(), "not-the-password");
+        MetadataConfig wrong =
+                new MetadataConfig(shared.jdbcUrl() + "?sslpassword=hunter2", shared.user(), "not-the-password");
 
-        assertThatThrownBy(() -> MetadataStores.migrate(wrong)).hasMessageContaining("password authentication failed");
+        assertThatThrownBy(() -> MetadataStores.migrate(wrong))
+                .hasMessageContaining("password authentication failed")
+                .hasMessageNotContaining("hunter2");
         try (MetadataStores stores = MetadataStores.open(wrong)) {
-            assertThatThrownBy(() -> stores.users().all()).hasMessageContaining("password authentication failed");
+            assertThatThrownBy(() -> stores.users().all())
+                    .hasMessageContaining("password authentication failed")
+                    .hasMessageNotContaining("hunter2");
         }
     }
 

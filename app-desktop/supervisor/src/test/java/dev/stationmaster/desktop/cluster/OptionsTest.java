@@ -91,6 +91,16 @@ class OptionsTest {
     }
 
     @Test
+    void noErrorShowsAPasswordInTheUrl() {
+        ClusterOptionsBuilder options = ClusterOptions.builder(new DataDirectory(directory));
+        assertThatThrownBy(options.postgresUrl(Optional.of("jdbc:postgresql://app:hunter2@db/sm"))::build)
+                .hasMessageContaining("STATIONMASTER_POSTGRES_PASSWORD")
+                .hasMessageNotContaining("hunter2");
+        assertThat(ExternalDatabase.parse("jdbc:postgresql://db/sm?sslpassword=hunter2&user=a@b&ssl=true"))
+                .hasToString("jdbc:postgresql://db/sm?sslpassword=***&ssl=true as a@b");
+    }
+
+    @Test
     void dataGoesWhereTheSystemKeepsIt() {
         assertThat(DataDirectory.standard(Map.of("XDG_DATA_HOME", "/x/share")).toString())
                 .isEqualTo("/x/share/stationmaster");

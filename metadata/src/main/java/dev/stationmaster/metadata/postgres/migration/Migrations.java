@@ -43,7 +43,7 @@ public final class Migrations {
         } catch (SQLException cause) {
             throw new MetadataException(
                     MetadataException.Kind.FAILED,
-                    "Failed to update the database at " + config.jdbcUrl() + ": " + DatabaseErrors.reason(cause),
+                    "Failed to update the database at " + config.redactedUrl() + ": " + DatabaseErrors.reason(cause),
                     cause);
         }
     }
@@ -62,7 +62,7 @@ public final class Migrations {
         } catch (FlywayException cause) {
             throw new MetadataException(
                     MetadataException.Kind.FAILED,
-                    "Failed to migrate the database at " + config.jdbcUrl() + " to schema version " + VERSION + ": "
+                    "Failed to migrate the database at " + config.redactedUrl() + " to schema version " + VERSION + ": "
                             + script(cause) + DatabaseErrors.reason(cause),
                     cause);
         }
