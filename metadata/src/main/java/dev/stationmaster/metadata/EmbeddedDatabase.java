@@ -1,5 +1,6 @@
 package dev.stationmaster.metadata;
 
+import dev.stationmaster.metadata.embedded.DatabaseCopy;
 import dev.stationmaster.metadata.embedded.EmbeddedPostgres;
 import dev.stationmaster.metadata.embedded.SharedMemory;
 import java.nio.file.Path;
@@ -75,6 +76,17 @@ public interface EmbeddedDatabase {
     /// @throws EmbeddedDatabaseException if there is no database, or the dump fails
     static Path dump(Config config) {
         return new EmbeddedPostgres(config).dump();
+    }
+
+    /// Copies all rows of a running database that nothing writes to, into one that has none of its own. The target gets
+    /// all rows or none, and the source's schema version. A target that has exactly these rows is left as it is, so an
+    /// interrupted call can be repeated.
+    ///
+    /// @param dump a temporary file
+    /// @throws EmbeddedDatabaseException if the target has other data, or the copy fails
+    /// @throws MetadataException if the tables cannot be created
+    static void copy(MetadataConfig source, MetadataConfig target, Path dump) {
+        DatabaseCopy.run(source, target, dump);
     }
 
     /// Ends a server that a dead owner left running on this data.

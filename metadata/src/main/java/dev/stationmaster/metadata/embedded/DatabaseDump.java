@@ -15,7 +15,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.zip.ZipEntry;
@@ -32,7 +34,20 @@ final class DatabaseDump {
     private static final String MANIFEST = "dump.properties";
     private static final String SEQUENCE = "sequence.";
     private static final String TABLES = "select tablename, quote_ident(tablename) from pg_tables"
-            + " where schemaname = 'public' and tablename <> '" + Migrations.HISTORY + "' order by 1";
+            + " where schemaname = current_schema() and tablename <> '" + Migrations.HISTORY + "' order by 1";
+    private static final String SCHEMA = "select 'schema', max(version::int) from " + Migrations.HISTORY;
+
+    /// The only table that the migrations insert rows into.
+    private static final String PREFILLED = "versions";
+
+    /// Pairs of statements that turn a table's foreign keys and triggers off and on again, so that the order of the
+    /// tables does not matter. Unlike `session_replication_role`, they need no superuser.
+    private static final String CHECKS = """
+            select 'alter table TABLE drop constraint ' || quote_ident(conname),
+                'alter table TABLE add constraint ' || quote_ident(conname) || ' ' || pg_get_constraintdef(oid)
+            from pg_constraint where conrelid = 'TABLE'::regclass and contype = 'f'
+            union all select 'alter table TABLE disable trigger user', 'alter table TABLE enable trigger user'
+            """;
 
     private DatabaseDump() {}
 
@@ -43,11 +58,11 @@ final class DatabaseDump {
         try (Connection connection = new PostgresDataSource(database, Map.of()).getConnection();
                 FileOutputStream out = new FileOutputStream(file.toFile());
                 ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(out))) {
-            Map<String, String> tables = pairs(connection, TABLES);
+            Map<String, String> tables = tables(connection);
             Properties manifest = new Properties();
             manifest.setProperty("format", FORMAT);
             manifest.setProperty("tables", Integer.toString(tables.size()));
-            manifest.putAll(pairs(connection, "select 'schema', max(version::int) from " + Migrations.HISTORY));
+            manifest.putAll(pairs(connection, SCHEMA));
             pairs(connection, "select sequencename, last_value from pg_sequences where last_value is not null")
                     .forEach((name, value) -> manifest.setProperty(SEQUENCE + name, value));
             zip.putNextEntry(new ZipEntry(MANIFEST));
@@ -65,14 +80,21 @@ final class DatabaseDump {
         }
     }
 
-    /// Loads the file into an empty database, which then has the dump's schema version.
+    /// Loads the file into an empty database, which then has the dump's schema version. The rows are loaded in one
+    /// transaction, which fails if a table already has some.
     static void load(Path file, MetadataConfig database) throws IOException, SQLException {
         try (InputStream in = Files.newInputStream(file);
                 ZipInputStream zip = new ZipInputStream(in)) {
             Properties manifest = readManifest(zip);
-            Migrations.runTo(database, Integer.parseInt(manifest.getProperty("schema")));
+            String schema = manifest.getProperty("schema");
+            Migrations.runTo(database, Integer.parseInt(schema));
             try (Connection connection = new PostgresDataSource(database, Map.of()).getConnection()) {
                 connection.setAutoCommit(false);
+                String found = pairs(connection, SCHEMA).get("schema");
+                if (!schema.equals(found)) {
+                    throw new IOException(
+                            "the target has tables of schema version " + found + ", but the data has " + schema);
+                }
                 int loaded = loadTables(connection, zip);
                 if (!Integer.toString(loaded).equals(manifest.getProperty("tables"))) {
                     throw new IOException("it has " + loaded + " of " + manifest.getProperty("tables") + " tables");
@@ -102,23 +124,50 @@ final class DatabaseDump {
         return manifest;
     }
 
+    /// Touches only the tables in the dump: an external database may have others.
     private static int loadTables(Connection connection, ZipInputStream zip) throws IOException, SQLException {
-        Map<String, String> tables = pairs(connection, TABLES);
-        try (Statement statement = connection.createStatement()) {
-            // Turns off triggers and foreign keys, so that the order of the tables does not matter.
-            statement.execute("set local session_replication_role = replica");
-            statement.execute("truncate " + String.join(", ", tables.values()));
-        }
+        Map<String, String> tables = tables(connection);
+        List<String> afterLoad = new ArrayList<>();
         int loaded = 0;
-        for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-            String table = tables.get(entry.getName());
-            if (table == null) {
-                throw new IOException("it has the unknown table " + entry.getName());
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("set local statement_timeout = 0; set local lock_timeout = '30s'");
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                String table = tables.get(entry.getName());
+                if (table == null) {
+                    throw new IOException("it has the unknown table " + entry.getName());
+                }
+                statement.execute("lock table " + table);
+                if (hasData(connection, table)) {
+                    throw new IOException("the table " + table + " is not empty");
+                }
+                Map<String, String> checks = pairs(connection, CHECKS.replace("TABLE", table));
+                for (String turnOff : checks.keySet()) {
+                    statement.execute(turnOff);
+                }
+                afterLoad.addAll(checks.values());
+                if (table.equals(PREFILLED)) {
+                    statement.execute("delete from " + table);
+                }
+                connection.unwrap(PGConnection.class).getCopyAPI().copyIn("copy " + table + " from stdin", zip);
+                loaded++;
             }
-            connection.unwrap(PGConnection.class).getCopyAPI().copyIn("copy " + table + " from stdin", zip);
-            loaded++;
+            for (String turnOn : afterLoad) {
+                statement.execute(turnOn);
+            }
         }
         return loaded;
+    }
+
+    /// The quoted names of the tables, by name.
+    static Map<String, String> tables(Connection connection) throws SQLException {
+        return pairs(connection, TABLES);
+    }
+
+    /// Whether the table has rows that the migrations did not insert.
+    static boolean hasData(Connection connection, String quotedTable) throws SQLException {
+        return !quotedTable.equals(PREFILLED)
+                && !pairs(connection, "select 1, 1 from " + quotedTable + " limit 1")
+                        .isEmpty();
     }
 
     private static void loadSequences(Connection connection, Properties manifest) throws SQLException {
@@ -133,7 +182,7 @@ final class DatabaseDump {
         }
     }
 
-    private static Map<String, String> pairs(Connection connection, String query) throws SQLException {
+    static Map<String, String> pairs(Connection connection, String query) throws SQLException {
         Map<String, String> pairs = new LinkedHashMap<>();
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(query)) {

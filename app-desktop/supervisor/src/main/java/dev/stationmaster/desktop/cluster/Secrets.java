@@ -75,6 +75,10 @@ record Secrets(
         return Optional.of(postgresUrl).filter(url -> !url.isEmpty());
     }
 
+    Secrets withExternalDatabase(String url) {
+        return with(rootPassword, url, connectionToken);
+    }
+
     private static Secrets make(ClusterOptions options) {
         return random(
                 options.password().orElse(ClusterOptions.DEFAULT_PASSWORD),

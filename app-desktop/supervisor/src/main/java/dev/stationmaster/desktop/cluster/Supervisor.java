@@ -49,6 +49,7 @@ public final class Supervisor {
     private final ProcessControl processControl;
     private final ControlRequests requests;
     private final BackgroundTraining training;
+    private final DatabaseMove databaseMove;
 
     /// Set once by `start`, read by other threads after it.
     private volatile @Nullable ManagedCluster cluster;
@@ -67,6 +68,7 @@ public final class Supervisor {
         this.options = options;
         this.programs = programs;
         this.processes = new Processes(options.data());
+        this.databaseMove = new DatabaseMove(options.data());
         this.processControl =
                 new ProcessControl(loop, state::isStopping, options.data().logs());
         this.requests = new ControlRequests(options, loop, state, processControl, this::stop);
@@ -113,6 +115,7 @@ public final class Supervisor {
                 return;
             }
             training.cancel();
+            databaseMove.cancel();
             ManagedCluster made = cluster;
             if (made != null) {
                 requests.onClusterStopping();
@@ -195,6 +198,9 @@ public final class Supervisor {
         PortAssignment assignment = assignPorts(identity.nodes(), protocols, automaticPorts, check);
         warnings.addAll(assignment.moves());
         ClusterPorts ports = assignment.ports();
+        databaseMove
+                .maybeRun(secrets.externalDatabase(), () -> bundled(secrets, ports.of(PortKey.POSTGRES)), notice)
+                .ifPresent(warnings::add);
         Database database = secrets.externalDatabase()
                 .map(url -> Database.external(ExternalDatabase.parse(url), loop, processes))
                 .orElseGet(() -> Database.bundled(data, bundled(secrets, ports.of(PortKey.POSTGRES)), loop, processes));

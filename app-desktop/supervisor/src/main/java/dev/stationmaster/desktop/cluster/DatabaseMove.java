@@ -1,0 +1,126 @@
+package dev.stationmaster.desktop.cluster;
+
+import dev.stationmaster.engine.contract.StopTimeouts;
+import dev.stationmaster.metadata.DurableFiles;
+import dev.stationmaster.metadata.EmbeddedDatabase;
+import dev.stationmaster.metadata.EmbeddedDatabaseException;
+import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.MetadataException;
+import dev.stationmaster.metadata.MetadataStatus;
+import dev.stationmaster.metadata.MetadataStores;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Moves the embedded database to an external server, at the first start of a used cluster with `--postgres`.
+///
+/// The URL in `secrets.json` decides which database is current. It is saved after the copy has been committed and
+/// before any node starts, so an interrupted move leaves the embedded database in use and can be repeated.
+///
+/// [#cancel] may be called from another thread.
+final class DatabaseMove {
+    private static final Logger LOG = LoggerFactory.getLogger(DatabaseMove.class);
+
+    private final DataDirectory data;
+
+    // Guarded by this.
+    private @Nullable EmbeddedDatabase source;
+    private boolean isCanceled;
+
+    DatabaseMove(DataDirectory data) {
+        this.data = data;
+    }
+
+    /// The caller must hold the [DataLock].
+    ///
+    /// @param url of the external database for this start, if it has one
+    /// @return a message for the user if the database was moved
+    Optional<String> maybeRun(Optional<String> url, Supplier<EmbeddedDatabase> embedded, Consumer<String> notice) {
+        Path dump = data.run().resolve("database-move.zip");
+        // A killed move leaves it behind.
+        dump.toFile().delete();
+        Secrets stored = JsonFile.read(data.secretsFile(), Secrets.class).orElseThrow();
+        if (url.isEmpty() || stored.externalDatabase().isPresent() || !data.hasRun()) {
+            return Optional.empty();
+        }
+        MetadataConfig target = ExternalDatabase.parse(url.get());
+        try {
+            if (!data.hasDatabase() && hasRoot(target)) {
+                return Optional.empty();
+            }
+            OfflineDatabase.requireFiles(data);
+            notice.accept("moving the embedded database to " + target.redactedUrl());
+            copy(embedded.get(), target, dump);
+        } catch (EmbeddedDatabaseException e) {
+            throw failed(e.code(), target, e);
+        } catch (MetadataException e) {
+            throw failed(e.code(), target, e);
+        }
+        Path kept = switchTo(stored.withExternalDatabase(url.get()));
+        return Optional.of("The embedded database was moved to " + target.redactedUrl()
+                + ", which later starts use too. " + kept + " is no longer used and can be deleted");
+    }
+
+    /// Stops the embedded server, which would outlive the supervisor.
+    synchronized void cancel() {
+        isCanceled = true;
+        if (source != null) {
+            source.stop(StopTimeouts.DATABASE);
+        }
+    }
+
+    private static boolean hasRoot(MetadataConfig database) {
+        try (MetadataStores stores = MetadataStores.connect(database)) {
+            boolean hasNoTables = stores.status() instanceof MetadataStatus.WrongSchema schema && schema.found() == 0;
+            return !hasNoTables && stores.users().rootPasswordHash().isPresent();
+        }
+    }
+
+    private void copy(EmbeddedDatabase server, MetadataConfig target, Path dump) {
+        try {
+            synchronized (this) {
+                requireNotCanceled();
+                source = server;
+                server.start();
+            }
+            EmbeddedDatabase.copy(server.connection(), target, dump);
+        } finally {
+            server.stop(StopTimeouts.DATABASE);
+        }
+    }
+
+    /// Also renames the embedded files, so that nothing takes them for current, even with an older `secrets.json`.
+    ///
+    /// @return where the files are now
+    private synchronized Path switchTo(Secrets secrets) {
+        requireNotCanceled();
+        secrets.save(data);
+        Path kept = data.root().resolve("postgres-before-move");
+        try {
+            DurableFiles.replace(data.postgres(), kept);
+            return kept;
+        } catch (IOException e) {
+            LOG.warn("Failed to rename {} to {}: {}", data.postgres(), kept, DataDirectory.reason(e));
+            return data.postgres();
+        }
+    }
+
+    private void requireNotCanceled() {
+        if (isCanceled) {
+            throw ClusterException.failed("SM-STOPPED", "stopped during startup");
+        }
+    }
+
+    private static ClusterException failed(String code, MetadataConfig target, Exception cause) {
+        String remedy = code.equals("SM-DATABASE-NOT-EMPTY") ? "name an empty database" : "fix the cause and retry";
+        return ClusterException.failed(
+                code,
+                "failed to move the embedded database to " + target.redactedUrl() + ": " + cause.getMessage() + "; "
+                        + remedy + ", or start without --postgres to keep the embedded database");
+    }
+}

@@ -1,0 +1,110 @@
+package dev.stationmaster.desktop.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.stationmaster.metadata.EmbeddedDatabase;
+import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.User;
+import dev.stationmaster.testing.StartsProcesses;
+import dev.stationmaster.testing.TestDirectories;
+import dev.stationmaster.testing.TestPorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// One scenario, because each step starts a cluster. `DatabaseCopyTest` covers the copy.
+@StartsProcesses
+class DatabaseMoveTest {
+    private static final String PASSWORD = "hunter2";
+
+    @TempDir
+    Path directory;
+
+    private DataDirectory data;
+    private EmbeddedDatabase external;
+
+    @BeforeEach
+    void startExternalServer() throws IOException {
+        data = new DataDirectory(directory.resolve("data"));
+        external = EmbeddedDatabase.of(new EmbeddedDatabase.Config(
+                directory.resolve("external"),
+                ClusterFixture.POSTGRES,
+                TestPorts.next(),
+                PASSWORD,
+                directory.resolve("external.log"),
+                true));
+        TestDirectories.runLocked(ClusterFixture.POSTGRES, external::start);
+    }
+
+    @AfterEach
+    void stopExternalServer() {
+        external.stop(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void aClusterNeverStartsWithAnEmptyOrOutdatedDatabase() throws IOException {
+        assertThat(startAndAddUser(Optional.empty(), "embedded")).containsExactly("root");
+
+        assertThatThrownBy(() -> startAndAddUser(url(PASSWORD + "-wrong"), "none"))
+                .hasMessageContainingAll("failed to move", "password authentication failed")
+                .hasMessageNotContaining(PASSWORD);
+        assertThat(new DataInspection(data).hasExternalDatabase()).isFalse();
+        assertThat(LeftOvers.end(data, ClusterFixture.PROGRAMS)).isEmpty();
+
+        Path aside = Files.move(data.postgres(), directory.resolve("aside"));
+        assertThatThrownBy(() -> startAndAddUser(url(PASSWORD), "none")).hasMessageContaining("files are missing");
+        Files.move(aside, data.postgres());
+
+        // The move counts even if the rest of its start fails.
+        Secrets before = Secrets.loadOrMake(ClusterOptions.standard(data));
+        Path failure = Files.createFile(data.node(1).resolve("fail"));
+        assertThatThrownBy(() -> startAndAddUser(url(PASSWORD), "none")).hasMessageContaining("told to fail");
+        assertThat(new DataInspection(data).hasExternalDatabase()).isTrue();
+        Files.delete(failure);
+
+        // As an earlier release leaves a cluster that it switched: with the outdated files.
+        Files.move(data.root().resolve("postgres-before-move"), data.postgres());
+        assertThat(startAndAddUser(Optional.empty(), "external")).containsExactlyInAnyOrder("root", "embedded");
+        assertThat(startAndAddUser(url(PASSWORD), "later")).contains("embedded", "external");
+
+        before.save(data);
+        assertThatThrownBy(() -> startAndAddUser(url(PASSWORD), "none"))
+                .isInstanceOfSatisfying(
+                        ClusterException.class,
+                        refusal -> assertThat(refusal.code()).isEqualTo("SM-DATABASE-NOT-EMPTY"));
+        Files.move(data.postgres(), aside);
+        assertThat(startAndAddUser(url(PASSWORD), "last")).contains("embedded", "external", "later");
+    }
+
+    private Optional<String> url(String password) {
+        MetadataConfig server = external.connection();
+        return Optional.of(ExternalDatabase.withCredentials(server.jdbcUrl(), server.user(), password));
+    }
+
+    /// Returns the users that the start found.
+    private List<String> startAndAddUser(Optional<String> url, String name) {
+        Supervisor supervisor = new Supervisor(
+                ClusterOptions.builder(data).portsAuto(true).postgresUrl(url).build(),
+                ClusterFixture.PROGRAMS,
+                new Installation(ClusterFixture.classPathOfFakes()));
+        supervisor.start(notice -> assertThat(notice).doesNotContain(PASSWORD));
+        Credentials login = Credentials.read(data).orElseThrow();
+        try (MetadataStores stores =
+                MetadataStores.connect(new MetadataConfig(login.jdbcUrl(), login.jdbcUser(), login.jdbcPassword()))) {
+            List<String> found = stores.users().all().stream().map(User::name).toList();
+            stores.users().create(User.create(name, User.UserType.APPLICATION, ""));
+            return found;
+        } finally {
+            supervisor.stop();
+        }
+    }
+}
