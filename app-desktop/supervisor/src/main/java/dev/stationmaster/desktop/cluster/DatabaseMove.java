@@ -27,6 +27,7 @@ final class DatabaseMove {
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseMove.class);
 
     private final DataDirectory data;
+    private final Path dump;
 
     // Guarded by this.
     private @Nullable EmbeddedDatabase source;
@@ -34,6 +35,7 @@ final class DatabaseMove {
 
     DatabaseMove(DataDirectory data) {
         this.data = data;
+        this.dump = data.run().resolve("database-move.zip");
     }
 
     /// The caller must hold the [DataLock].
@@ -41,7 +43,6 @@ final class DatabaseMove {
     /// @param url of the external database for this start, if it has one
     /// @return a message for the user if the database was moved
     Optional<String> maybeRun(Optional<String> url, Supplier<EmbeddedDatabase> embedded, Consumer<String> notice) {
-        Path dump = data.run().resolve("database-move.zip");
         // A killed move leaves it behind.
         dump.toFile().delete();
         Secrets stored = JsonFile.read(data.secretsFile(), Secrets.class).orElseThrow();
@@ -55,7 +56,7 @@ final class DatabaseMove {
             }
             OfflineDatabase.requireFiles(data);
             notice.accept("moving the embedded database to " + target.redactedUrl());
-            copy(embedded.get(), target, dump);
+            copy(embedded.get(), target);
         } catch (EmbeddedDatabaseException e) {
             throw failed(e.code(), target, e);
         } catch (MetadataException e) {
@@ -71,6 +72,7 @@ final class DatabaseMove {
         isCanceled = true;
         if (source != null) {
             source.stop(StopTimeouts.DATABASE);
+            dump.toFile().delete();
         }
     }
 
@@ -81,7 +83,7 @@ final class DatabaseMove {
         }
     }
 
-    private void copy(EmbeddedDatabase server, MetadataConfig target, Path dump) {
+    private void copy(EmbeddedDatabase server, MetadataConfig target) {
         try {
             synchronized (this) {
                 requireNotCanceled();
