@@ -71,11 +71,7 @@ public record ClusterOptions(
             throw ClusterException.wrongUsage(
                     "--postgres must be a JDBC URL such as jdbc:postgresql://host:port/database");
         });
-        // The driver would take the login for a part of the host name, and errors would show it.
-        if (postgresUrl.orElse("").matches("jdbc:postgresql://[^/?]*@.*")) {
-            throw ClusterException.wrongUsage("--postgres must not have a login before the host; set"
-                    + " STATIONMASTER_POSTGRES_USER and STATIONMASTER_POSTGRES_PASSWORD instead");
-        }
+        postgresUrl.ifPresent(ExternalDatabase::requireNoLoginBeforeHost);
     }
 
     /// Without `movesTakenPorts`. New code uses [#builder].

@@ -29,6 +29,9 @@ final class DatabaseMove {
     private final DataDirectory data;
     private final Path dump;
 
+    /// The message for the user, once the database has been moved. Confined to the thread that starts the cluster.
+    private Optional<String> result = Optional.empty();
+
     // Guarded by this.
     private @Nullable EmbeddedDatabase source;
     private boolean isCanceled;
@@ -63,8 +66,16 @@ final class DatabaseMove {
             throw failed(e.code(), target, e);
         }
         Path kept = switchTo(stored.withExternalDatabase(url.get()));
-        return Optional.of("The embedded database was moved to " + target.redactedUrl()
+        result = Optional.of("The embedded database was moved to " + target.redactedUrl()
                 + ", which later starts use too. " + kept + " is no longer used and can be deleted");
+        return result;
+    }
+
+    /// A start that fails after the move must not look like a failed move, whose target the user would recreate.
+    RuntimeException mentionIn(RuntimeException startFailure) {
+        return result.isPresent() && startFailure instanceof ClusterException failure
+                ? new ClusterException(failure.code(), failure.exitCode(), failure.text() + "\n" + result.get(), failure)
+                : startFailure;
     }
 
     /// Stops the embedded server, which would outlive the supervisor.

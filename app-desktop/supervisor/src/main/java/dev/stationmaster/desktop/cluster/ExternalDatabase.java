@@ -31,6 +31,15 @@ public final class ExternalDatabase {
         return new MetadataConfig(rest.isEmpty() ? base : base + "?" + String.join("&", rest), user, password);
     }
 
+    /// The driver would take such a login for a part of the address, and errors would show it. A password may contain
+    /// a slash, and a database name an at sign.
+    static void requireNoLoginBeforeHost(String url) {
+        if (url.matches("jdbc:postgresql://([^/?]*|[^/?:\\[]*:(?!\\d+[/,])[^?]*)@.*")) {
+            throw ClusterException.wrongUsage("--postgres must not have a login before the host; set"
+                    + " STATIONMASTER_POSTGRES_USER and STATIONMASTER_POSTGRES_PASSWORD instead");
+        }
+    }
+
     /// Adds user and password that came by the environment, where the URL names none.
     public static String withCredentials(String url, String user, String password) {
         StringBuilder full = new StringBuilder(url);

@@ -34,6 +34,7 @@ public record HostsPlan(
             throw ClusterException.wrongUsage(
                     "--postgres or STATIONMASTER_POSTGRES must be a URL that starts with jdbc:postgresql://");
         }
+        ExternalDatabase.requireNoLoginBeforeHost(postgresUrl);
         try {
             var _ = ExternalDatabase.parse(postgresUrl);
         } catch (IllegalArgumentException _) {

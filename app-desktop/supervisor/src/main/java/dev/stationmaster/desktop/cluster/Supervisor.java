@@ -96,7 +96,7 @@ public final class Supervisor {
             return started(made, problems, warnings);
         } catch (RuntimeException cause) {
             stop();
-            throw cause;
+            throw databaseMove.mentionIn(cause);
         }
     }
 

@@ -67,7 +67,8 @@ class DatabaseMoveTest {
         // The move counts even if the rest of its start fails.
         Secrets before = Secrets.loadOrMake(ClusterOptions.standard(data));
         Path failure = Files.createFile(data.node(1).resolve("fail"));
-        assertThatThrownBy(() -> startAndAddUser(url(PASSWORD), "none")).hasMessageContaining("told to fail");
+        assertThatThrownBy(() -> startAndAddUser(url(PASSWORD), "none"))
+                .hasMessageContainingAll("told to fail", "The embedded database was moved");
         assertThat(new DataInspection(data).hasExternalDatabase()).isTrue();
         Files.delete(failure);
 
