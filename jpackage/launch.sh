@@ -65,11 +65,13 @@ case "${1:-} ${2:-}" in
     esac
     ;;
 esac
-# In a container with a memory limit, a node's heap is half of that. Without a limit, cgroup v1 reports 19 digits.
-if [ "${1:-} ${2:-}" = 'node run' ]; then
+# In a container with a memory limit, the heap of a node or gateway is half of that; a gateway keeps at least its 256 MiB.
+# Without a limit, cgroup v1 reports 19 digits.
+if [ "${1:-} ${2:-}" = 'node run' ] || [ "$program" = gateway ]; then
   for file in /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
     if [ -r $file ] && read -r limit <$file && [ "$limit" != max ] && [ ${#limit} -lt 16 ]; then
-      memory="$memory -Xmx$((limit / 2097152))m"
+      heap=$((limit / 2097152))
+      if [ "$program" = node ] || [ $heap -gt 256 ]; then memory="$memory -Xmx${heap}m"; fi
     fi
   done
 fi

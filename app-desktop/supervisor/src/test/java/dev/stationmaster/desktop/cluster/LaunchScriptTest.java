@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisabledOnOs(OS.WINDOWS)
 class LaunchScriptTest {
     private static final String LENIENT = "-XX:+IgnoreUnrecognizedVMOptions ";
+    private static final Path LAUNCHER = Checkout.path("jpackage/launch.sh");
 
     @TempDir
     Path directory;
@@ -82,6 +83,28 @@ class LaunchScriptTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "node run, memory.max, 4294967296, -Xmx2048m",
+        "node run, memory.max, max, -Xmx512m",
+        "gateway run, memory.max, 2147483648, -Xmx1024m",
+        "gateway run, memory/memory.limit_in_bytes, 805306368, -Xmx384m",
+        "gateway run, memory/memory.limit_in_bytes, 9223372036854771712, -Xmx256m",
+        "gateway run, memory.max, 402653184, -Xmx256m",
+        "status, memory.max, 2147483648, -Xmx256m"
+    })
+    void aServersHeapFollowsItsContainersLimit(String arguments, String file, String limit, String heap)
+            throws Exception {
+        Files.createDirectories(directory.resolve("memory"));
+        Files.writeString(directory.resolve(file), limit + "\n");
+        Path launcher = Files.writeString(
+                directory.resolve("launch.sh"), Files.readString(LAUNCHER).replace("/sys/fs/cgroup", "."));
+        String lastHeapOption = "printf '%s\\n' $memory | grep -e -Xmx | tail -n 1";
+
+        assertThat(launch(launcher, Map.of("STATIONMASTER_JAVA_OPTIONS", ""), lastHeapOption, arguments))
+                .isEqualTo(heap);
+    }
+
+    @ParameterizedTest
     @CsvSource({"nothing, true", "a.jar, false", "b.jar, false", "cli.aot, false"})
     void aCacheIsUsedUntilItOrAJarChanges(String changed, boolean isUsed) throws Exception {
         List<Path> classPath = List.of(file("a.jar", 1000), file("b.jar", 2000));
@@ -120,17 +143,15 @@ class LaunchScriptTest {
     }
 
     private String launch(Map<String, String> environment, String script, String arguments) throws Exception {
+        return launch(LAUNCHER, environment, script, arguments);
+    }
+
+    private String launch(Path launcher, Map<String, String> environment, String script, String arguments)
+            throws Exception {
         Path settings =
                 Checkout.path("app-desktop/supervisor/src/main/resources/dev/stationmaster/desktop/cluster/jvm.conf");
         String prefix = ". \"$1\"; set -- " + arguments + "; . \"$0\"; ";
-        return output(
-                List.of(
-                        "sh",
-                        "-euc",
-                        prefix + script,
-                        Checkout.path("jpackage/launch.sh").toString(),
-                        settings.toString()),
-                environment);
+        return output(List.of("sh", "-euc", prefix + script, launcher.toString(), settings.toString()), environment);
     }
 
     private String output(List<String> command, Map<String, String> environment) throws Exception {

@@ -111,6 +111,8 @@ class KubernetesTest {
                 "cd '%s'\n%s\n%s\nprintf %%s \"$password\"".formatted(hosts.home(ADMIN), access.get(0), access.get(1)));
         forwardPort(access.getLast());
         awaitHealthy();
+        assertThat(pod("stationmaster-gateway").process.info().arguments().orElseThrow())
+                .contains("-Xmx384m");
     }
 
     private void forwardPort(String line) throws IOException {
