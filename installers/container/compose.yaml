@@ -1,5 +1,4 @@
 # PostgreSQL, three nodes and two gateways. Checked with `docker compose config`; not yet run.
-#   installers/build --headless
 #   cd installers/container
 #   export STATIONMASTER_PASSWORD=… POSTGRES_PASSWORD=…
 #   docker compose run --build --rm init
@@ -30,8 +29,8 @@ services:
   init:
     image: stationmaster
     build:
-      context: ../../target/image-headless
-      dockerfile: ../../installers/container/Containerfile
+      context: ../..
+      dockerfile: installers/container/Containerfile
     profiles: [setup]
     command: >-
       hosts init --dir /var/lib/stationmaster/cluster --nodes node1,node2,node3 --gateways gateway1,gateway2
