@@ -41,9 +41,8 @@ jobs:
         with: { distribution: temurin, java-version: '25', cache: maven }
       - uses: actions/setup-node@v5
         with: { node-version: '22' }
-      # For the launchers of a Windows JDK, and for RabbitMQ.
+      # Several parts take their tools from conda-forge.
       - uses: mamba-org/setup-micromamba@v3
-        if: matrix.part == 'wine' || matrix.part == 'amqp'
       - name: Prepare the container
         run: |
           git config --global --add safe.directory "$PWD"

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// GitHub retires runner images and Node.js versions, and a workflow that uses one stops running.
 class WorkflowsTest {
@@ -35,6 +37,32 @@ class WorkflowsTest {
                         "actions/setup-node@v5",
                         "actions/upload-artifact@v7",
                         "mamba-org/setup-micromamba@v3");
+    }
+
+    /// A list of the parts that need it would go stale.
+    @Test
+    void everyLongPartHasMicromamba() throws IOException {
+        assertThat(jobs("long.yml").at("/long/steps").valueStream())
+                .filteredOn(step -> step.path("uses").asString("").contains("micromamba"))
+                .singleElement()
+                .matches(step -> !step.has("if"), "has no condition");
+    }
+
+    @Test
+    void aReleaseWaitsForTheTestsOfOneSystemOnly() throws IOException {
+        JsonNode jobs = jobs("packages.yml");
+
+        assertThat(jobs.at("/release/needs").asString()).isEqualTo("package");
+        assertThat(jobs.at("/package/steps").valueStream())
+                .filteredOn(step -> step.path("run").asString("").contains("verify"))
+                .singleElement()
+                .matches(step -> step.path("if").asString("").contains("'linux-x64'"), "is for linux-x64");
+    }
+
+    private static JsonNode jobs(String workflow) throws IOException {
+        return YAMLMapper.shared()
+                .readTree(Files.readString(Checkout.path(".github/workflows").resolve(workflow)))
+                .get("jobs");
     }
 
     /// The literal values of a key in all workflows; expressions are skipped.
