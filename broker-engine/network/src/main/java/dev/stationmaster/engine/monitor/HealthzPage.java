@@ -103,14 +103,14 @@ final class HealthzPage implements Page {
                         .or(() -> report.check(account, query.text("stream"), query.text("consumer")));
     }
 
-    /// For a readiness probe. It holds back a rolling update until the node has caught up, and then keeps the node in
-    /// service whatever happens to its peers or its disk.
+    /// For a readiness probe. It holds back a rolling update until the node has caught up. Afterwards only a fault
+    /// of this node alone fails it: a disruption budget must count that, but a lost quorum must leave pods in service.
     private Optional<HealthError> checkCaughtUp() {
         if (sources.clients().isLameDuck()) {
             return Optional.of(new HealthError(503, "CONNECTION", "no longer accepting client connections"));
         }
         if (hasCaughtUp) {
-            return Optional.empty();
+            return unavailable(sources.report().localFault());
         }
         Optional<String> behind = sources.report().health().stream()
                 .flatMap(health -> health.replicas().stream())

@@ -47,6 +47,11 @@ public interface NodeReport {
         return problem();
     }
 
+    /// Why this node has not counted for a quorum for some time; empty if it does, or if no other node is healthy.
+    default Optional<String> localFault() {
+        return Optional.empty();
+    }
+
     /// Checks the replicas of an account, or of one stream or consumer in it.
     ///
     /// @param stream `""` for all

@@ -115,6 +115,11 @@ public final class GroupReport implements NodeReport {
     }
 
     @Override
+    public Optional<String> localFault() {
+        return health.localFault();
+    }
+
+    @Override
     public Optional<HealthError> check(String account, String stream, String consumer) {
         return accounts.get().stream()
                 .filter(each -> each.account().equals(account))

@@ -60,6 +60,7 @@ public final class HealthMonitor {
     private final Supplier<Stream<Finding>> otherProblems;
     private final Supplier<Optional<CertificateExpiry>> certificate;
     private final Ticker ticker;
+    private final LocalFaultDetector faults;
 
     /// Guarded by `this`.
     private final Map<GroupId, SyncTracker> trackers = new HashMap<>();
@@ -81,12 +82,15 @@ public final class HealthMonitor {
         this.groups = groups;
         this.otherProblems = otherProblems;
         this.ticker = ticker;
+        this.faults = new LocalFaultDetector(node, groups, ticker);
     }
 
     /// Starts the periodic assessments. A problem, or a replica that lags, keeps the node from becoming idle.
     public Worker start(IdleDetector idle, Consumer<NodeHealth> onAssessed) {
+        faults.serve();
         Runnable turn = () -> {
             NodeHealth health = assess();
+            faults.observe(health);
             if (health.reason().isPresent() || !health.replicas().stream().allMatch(HealthMonitor::isCaughtUp)) {
                 idle.onActivity();
             }
@@ -134,6 +138,11 @@ public final class HealthMonitor {
                 .ifPresent(text -> problems.add(new Finding(Finding.CERTIFICATE, text)));
         problems.sort(Comparator.comparingInt(problem -> SEVERITY.indexOf(problem.kind())));
         return new NodeHealth(problems, replicas, clock.offsets(), expiry.orElse(null));
+    }
+
+    /// See [LocalFaultDetector]; empty before [#start].
+    Optional<String> localFault() {
+        return faults.localFault();
     }
 
     /// What is wrong with this node's replica of one group; empty when it is in sync.

@@ -41,6 +41,7 @@ class MonitorServerTest {
     private volatile boolean serving = true;
     private volatile String problem = "";
     private volatile Optional<NodeHealth> health = Optional.empty();
+    private volatile Optional<String> localFault = Optional.empty();
     private MonitorServer server;
 
     @BeforeEach
@@ -130,7 +131,7 @@ class MonitorServerTest {
     }
 
     @Test
-    void aNodeIsReadyOnceItHasCaughtUpAndStaysSo() throws Exception {
+    void aNodeIsReadyOnceItHasCaughtUpUnlessItHasALocalFault() throws Exception {
         String ready = "/healthz?caught-up=true";
         for (Long lag : new Long[] {null, 1000L}) {
             health = withLag(lag);
@@ -141,6 +142,12 @@ class MonitorServerTest {
 
         health = withLag(null);
         problem = "group r3-1 has no leader";
+        assertThat(get(ready).statusCode()).isEqualTo(200);
+
+        localFault = Optional.of("its replica of group r3-1 is out of sync");
+        assertThat(get(ready).statusCode()).isEqualTo(503);
+        assertThat(json(ready).path("error").stringValue()).contains("r3-1 is out of sync");
+        localFault = Optional.empty();
         assertThat(get(ready).statusCode()).isEqualTo(200);
     }
 
@@ -260,6 +267,11 @@ class MonitorServerTest {
         @Override
         public Optional<NodeHealth> health() {
             return health;
+        }
+
+        @Override
+        public Optional<String> localFault() {
+            return localFault;
         }
 
         @Override

@@ -77,6 +77,11 @@ final class LateStreams implements StreamSink, NodeReport {
     }
 
     @Override
+    public Optional<String> localFault() {
+        return report().localFault();
+    }
+
+    @Override
     public Optional<HealthError> check(String account, String stream, String consumer) {
         return report().check(account, stream, consumer);
     }
