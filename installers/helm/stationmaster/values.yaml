@@ -1,5 +1,8 @@
 # docs/kubernetes.md explains how to install the chart and how to change these values.
 
+# For the `condition` of a parent chart's dependency.
+enabled: true
+
 # The number of node pods: 1, 3 or 5. After the installation, the cluster changes its size only with `stationmaster scale`.
 nodes: 3
 
@@ -14,6 +17,9 @@ image:
   pullSecrets: []
 
 clusterDomain: cluster.local
+
+# Leaves the pods' user and group IDs to the platform, as OpenShift requires.
+openShift: false
 
 # A Secret to use instead of a generated one, with the keys cluster-name, cluster-secret, internal-password, token-key,
 # refresh-token-key, root-password and, for the trial database, postgres-password.
@@ -30,7 +36,7 @@ protocols:
 tls:
   # Whether clients connect with TLS. The nodes always use mutual TLS among themselves.
   clients: true
-  # Further DNS names for the certificates, such as that of a load balancer.
+  # Further DNS names and IP addresses for the certificates, such as that of a load balancer.
   names: []
   # The number of the CA that issues the certificates, and the numbers of those that are trusted.
   ca: 1
@@ -58,9 +64,19 @@ node:
   env: []
   nodeSelector: {}
   tolerations: []
+  # A constraint without a labelSelector selects the pods that it belongs to.
+  topologySpreadConstraints:
+    - {topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}
+  podLabels: {}
+  podAnnotations: {}
+  # Fields that replace or add to those of the chart, which runs the pods as user and group 10001.
+  podSecurityContext: {}
+  extraVolumes: []
+  extraVolumeMounts: []
 
 gateway:
   replicas: 2
+  # The heap is half of the memory limit, and at least 256 MiB.
   resources:
     requests: {cpu: 250m, memory: 768Mi}
     limits: {memory: 768Mi}
@@ -72,6 +88,13 @@ gateway:
   env: []
   nodeSelector: {}
   tolerations: []
+  topologySpreadConstraints:
+    - {topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}
+  podLabels: {}
+  podAnnotations: {}
+  podSecurityContext: {}
+  extraVolumes: []
+  extraVolumeMounts: []
 
 postgres:
   # The JDBC URL of an empty database. Without it, the chart runs a PostgreSQL for trials, which is not replicated.
@@ -87,6 +110,7 @@ postgres:
     resources:
       requests: {cpu: 100m, memory: 256Mi}
       limits: {memory: 512Mi}
+    podSecurityContext: {}
 
 metrics:
   # Creates a ServiceMonitor and a PrometheusRule, which need the Prometheus Operator.

@@ -47,21 +47,51 @@ app.kubernetes.io/component: {{ last . }}
 {{- end }}
 {{- end }}
 
-{{/* Arguments: the context and the ID of the image's user. */}}
+{{/*
+A generated Secret without its data. Arguments: the context and its name.
+
+`helm template` and Argo CD cannot look up the stored Secret, and so generate other data. They also generate another
+type, which Kubernetes never changes: it refuses the update, and the stored Secret stays. Unlike `immutable`, that also
+protects a Secret of an earlier release, and lets an upgrade that has read a Secret change it.
+*/}}
+{{- define "stationmaster.generatedSecret" -}}
+{{- $stored := lookup "v1" "Secret" (first .).Release.Namespace (last .) -}}
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ last . }}
+  labels: {{- include "stationmaster.labels" (list (first .) "config") | nindent 4 }}
+  annotations:
+    # The volumes outlive the release too, and cannot be opened without the cluster's Secret.
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+# "type: field is immutable" means that the Secret exists; see "helm template and Argo CD" in docs/kubernetes.md.
+type: {{ $stored.type | default (printf "stationmaster/generated-%s" (randAlphaNum 12 | lower)) | quote }}
+{{- end }}
+
+{{/* Arguments: the context, `node` or `gateway`, and its configuration. The chart's own entries cannot be overridden. */}}
+{{- define "stationmaster.podMetadata" -}}
+{{- $values := get (first .).Values (index . 1) -}}
+labels: {{ merge (include "stationmaster.labels" (initial .) | fromYaml) ($values.podLabels | default dict) | toJson }}
+annotations: {{ merge (include "stationmaster.checksum" . | fromYaml) ($values.podAnnotations | default dict) | toJson }}
+{{- end }}
+
+{{/* Arguments: the context, the ID of the image's user, and the values of the component. */}}
 {{- define "stationmaster.podSettings" -}}
+{{- $security := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") }}
+{{- if not (first .).Values.openShift }}
+  {{- $security = merge $security (dict "runAsUser" (index . 1) "runAsGroup" (index . 1) "fsGroup" (index . 1)) }}
+{{- end }}
+{{- range $field, $value := (last .).podSecurityContext }}
+  {{- $_ := set $security $field $value }}
+{{- end -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
 terminationGracePeriodSeconds: 60
 {{- with (first .).Values.image.pullSecrets }}
 imagePullSecrets: {{ toJson . }}
 {{- end }}
-securityContext:
-  runAsNonRoot: true
-  runAsUser: {{ last . }}
-  runAsGroup: {{ last . }}
-  fsGroup: {{ last . }}
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile: {type: RuntimeDefault}
+securityContext: {{ toJson $security }}
 {{- end }}
 
 {{- define "stationmaster.containerSecurity" -}}
@@ -87,6 +117,16 @@ affinity:
     {{- else }}
     preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: {{ toJson $term }}}]
     {{- end }}
+{{- end }}
+
+{{/* Arguments: the context, and `node` or `gateway`. */}}
+{{- define "stationmaster.topologySpread" -}}
+{{- $selector := dict "matchLabels" (include "stationmaster.labels" . | fromYaml) }}
+{{- $constraints := list }}
+{{- range (get (first .).Values (last .)).topologySpreadConstraints }}
+  {{- $constraints = append $constraints (set (deepCopy .) "labelSelector" (.labelSelector | default $selector)) }}
+{{- end -}}
+topologySpreadConstraints: {{ toJson $constraints }}
 {{- end }}
 
 {{/* Arguments: the context and a component. */}}

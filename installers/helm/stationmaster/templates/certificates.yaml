@@ -35,13 +35,21 @@
 {{- $ca := buildCustomCert (get $cas (printf "%s.pem" $issuer)) (get $cas (printf "%s-key.pem" $issuer)) }}
 
 {{- /* The certificates, which are kept until what they were issued for changes. */}}
-{{- $shared := concat (list "localhost") .Values.tls.names (compact (list .Values.node.advertisedHost)) }}
+{{- $shared := list "localhost" }}
+{{- $addresses := list }}
+{{- range concat .Values.tls.names (compact (list .Values.node.advertisedHost)) }}
+  {{- if regexMatch "^[0-9.]+$|:.*:" . }}
+    {{- $addresses = append $addresses (trimAll "[]" .) }}
+  {{- else }}
+    {{- $shared = append $shared . }}
+  {{- end }}
+{{- end }}
 {{- $names := dict }}
 {{- range $service := list $name (printf "%s-gateway" $name) }}
   {{- $short := printf "%s.%s" $service $.Release.Namespace }}
   {{- $_ := set $names $service (concat $shared (list $service $short (printf "%s.svc" $short) (printf "%s.%s" $service (include "stationmaster.domain" $)))) }}
 {{- end }}
-{{- $stamp := list $ca.Cert .Values.tls.renewal $names | toJson | sha256sum | b64enc }}
+{{- $stamp := concat (list $ca.Cert .Values.tls.renewal $names) $addresses | toJson | sha256sum | b64enc }}
 {{- $certificates := omit $stored "ca.pem" }}
 {{- if ne (get $stored "stamp") $stamp }}
   {{- $hosts := dict "gateway" (get $names (printf "%s-gateway" $name)) }}
@@ -51,7 +59,7 @@
   {{- end }}
   {{- $certificates = dict "stamp" $stamp "issuer" (b64enc $issuer) }}
   {{- range $host, $dnsNames := $hosts }}
-    {{- $issued := genSignedCert $host (list "127.0.0.1") $dnsNames 800 $ca }}
+    {{- $issued := genSignedCert $host (prepend $addresses "127.0.0.1") $dnsNames 800 $ca }}
     {{- $_ := set $certificates (printf "%s.pem" $host) (print $issued.Cert $issued.Key | b64enc) }}
   {{- end }}
 {{- end }}
@@ -64,13 +72,7 @@
 {{- $trusted := dict "ca.pem" (b64enc $bundle) }}
 {{- range $suffix, $data := dict "ca" $cas "tls" (merge $certificates $trusted) "clients" (merge $client $trusted) }}
 ---
-apiVersion: v1
-kind: Secret
-metadata:
-  name: {{ $name }}-{{ $suffix }}
-  labels: {{- include "stationmaster.labels" (list $ "config") | nindent 4 }}
-  annotations:
-    helm.sh/resource-policy: keep
+{{ include "stationmaster.generatedSecret" (list $ (printf "%s-%s" $name $suffix)) }}
 data: {{- toYaml $data | nindent 2 }}
 {{- end }}
 {{- end }}

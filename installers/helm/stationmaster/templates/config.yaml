@@ -1,3 +1,6 @@
+{{- if eq (toString .Values.enabled) "false" }}
+  {{- fail "enabled is false, which takes effect only as the `condition` of a dependency in a parent chart" }}
+{{- end }}
 {{- $name := include "stationmaster.name" . }}
 apiVersion: v1
 kind: ConfigMap

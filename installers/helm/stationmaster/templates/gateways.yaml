@@ -12,12 +12,11 @@ spec:
     matchLabels: {{- $labels | nindent 6 }}
   template:
     metadata:
-      labels: {{- $labels | nindent 8 }}
-      annotations:
-        {{- include "stationmaster.checksum" (list . (include "stationmaster.gatewayConfig" .)) | nindent 8 }}
+      {{- include "stationmaster.podMetadata" (list . "gateway" (include "stationmaster.gatewayConfig" .)) | nindent 6 }}
     spec:
-      {{- include "stationmaster.podSettings" (list . 10001) | nindent 6 }}
+      {{- include "stationmaster.podSettings" (list . 10001 .Values.gateway) | nindent 6 }}
       {{- include "stationmaster.antiAffinity" (list . "gateway" "preferred") | nindent 6 }}
+      {{- include "stationmaster.topologySpread" (list . "gateway") | nindent 6 }}
       nodeSelector: {{ toJson .Values.gateway.nodeSelector }}
       tolerations: {{ toJson .Values.gateway.tolerations }}
       containers:
@@ -55,7 +54,13 @@ spec:
             - {name: tmp, mountPath: /tmp}
             - {name: config, mountPath: /etc/stationmaster/config, readOnly: true}
             - {name: tls, mountPath: /etc/stationmaster/tls, readOnly: true}
+            {{- range .Values.gateway.extraVolumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
       volumes:
+        {{- range .Values.gateway.extraVolumes }}
+        - {{ toJson . }}
+        {{- end }}
         - {name: data, emptyDir: {}}
         - {name: tmp, emptyDir: {}}
         - {name: config, configMap: {name: {{ $name }}}}

@@ -16,13 +16,12 @@ spec:
     matchLabels: {{- $labels | nindent 6 }}
   template:
     metadata:
-      labels: {{- $labels | nindent 8 }}
-      annotations:
-        {{- /* The configuration of node 5 does not depend on the number of nodes. */}}
-        {{- include "stationmaster.checksum" (list . (include "stationmaster.nodeConfig" (list . 5))) | nindent 8 }}
+      {{- /* The configuration of node 5 does not depend on the number of nodes. */}}
+      {{- include "stationmaster.podMetadata" (list . "node" (include "stationmaster.nodeConfig" (list . 5))) | nindent 6 }}
     spec:
-      {{- include "stationmaster.podSettings" (list . 10001) | nindent 6 }}
+      {{- include "stationmaster.podSettings" (list . 10001 .Values.node) | nindent 6 }}
       {{- include "stationmaster.antiAffinity" (list . "node" .Values.node.antiAffinity) | nindent 6 }}
+      {{- include "stationmaster.topologySpread" (list . "node") | nindent 6 }}
       nodeSelector: {{ toJson .Values.node.nodeSelector }}
       tolerations: {{ toJson .Values.node.tolerations }}
       containers:
@@ -54,6 +53,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 10
             failureThreshold: 6
+          # Also fails for a node that is out of sync while another is not, so that the disruption budget counts it.
           readinessProbe:
             httpGet: {path: "/healthz?caught-up=true", port: monitor}
             periodSeconds: 3
@@ -64,7 +64,13 @@ spec:
             - {name: tmp, mountPath: /tmp}
             - {name: config, mountPath: /etc/stationmaster/config, readOnly: true}
             - {name: tls, mountPath: /etc/stationmaster/tls, readOnly: true}
+            {{- range .Values.node.extraVolumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
       volumes:
+        {{- range .Values.node.extraVolumes }}
+        - {{ toJson . }}
+        {{- end }}
         - {name: tmp, emptyDir: {}}
         - {name: config, configMap: {name: {{ $name }}}}
         - name: tls

@@ -15,7 +15,7 @@ spec:
     metadata:
       labels: {{- $labels | nindent 8 }}
     spec:
-      {{- include "stationmaster.podSettings" (list . 999) | nindent 6 }}
+      {{- include "stationmaster.podSettings" (list . 999 .Values.postgres.trial) | nindent 6 }}
       containers:
         - name: postgres
           image: {{ quote .Values.postgres.trial.image }}

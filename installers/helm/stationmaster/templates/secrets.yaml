@@ -1,14 +1,7 @@
 {{- if not .Values.existingSecret }}
 {{- $name := include "stationmaster.secret" . }}
 {{- $stored := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}
-apiVersion: v1
-kind: Secret
-metadata:
-  name: {{ $name }}
-  labels: {{- include "stationmaster.labels" (list . "config") | nindent 4 }}
-  annotations:
-    # The volumes outlive the release too, and cannot be opened without it.
-    helm.sh/resource-policy: keep
+{{ include "stationmaster.generatedSecret" (list . $name) }}
 data:
   cluster-name: {{ get $stored "cluster-name" | default (printf "stationmaster-%s" (randAlphaNum 8 | lower) | b64enc) | quote }}
   {{- range list "cluster-secret" "internal-password" "token-key" "refresh-token-key" "root-password" "postgres-password" }}
