@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Tells a lasting fault of this node from one of the cluster, for the readiness probe. Thread-safe.
 ///
 /// A node's own state cannot tell them apart: shared storage stalls on all nodes at once, and a lost quorum leaves all
-/// without a leader. So a fault is local only while another node confirms that all its replicas are in sync, which
-/// leaves that node in service. A healthy cluster sends nothing.
+/// without a leader. So a fault is local only while another member of the Raft group confirms that all its replicas
+/// are in sync, which leaves that node in service. A healthy cluster sends nothing.
 final class LocalFaultDetector {
     /// Longer than an election, or a burst that a follower needs time to apply.
     static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
@@ -58,15 +58,18 @@ final class LocalFaultDetector {
         long nowNanos = ticker.nanos();
         Fault previous = fault;
         long sinceNanos = previous == null ? nowNanos : previous.sinceNanos();
-        fault = health.replicas().stream()
+        Fault current = health.replicas().stream()
                 .filter(this::weakensQuorum)
                 .findFirst()
                 .map(replica -> new Fault(replica, sinceNanos))
                 .orElse(null);
+        fault = current;
         if (nowNanos - sinceNanos < GRACE_PERIOD.toNanos()) {
             confirmedNanos = null;
-        } else if (fault != null) {
-            groups.members(GroupId.META).stream().filter(peer -> peer != node).forEach(this::ask);
+        } else if (current != null) {
+            groups.members(new GroupId(current.replica().group())).stream()
+                    .filter(peer -> peer != node)
+                    .forEach(this::ask);
         }
     }
 

@@ -73,6 +73,12 @@ class LocalFaultDetectorTest {
     }
 
     @Test
+    void aHealthyNodeOutsideTheRaftGroupConfirmsNothing() {
+        members = List.of(1, 2);
+        assertThat(faultyAfter(LONG, "no-leader", DOWN, "in-sync")).isEmpty();
+    }
+
+    @Test
     void aReplicaThatNoQuorumNeedsIsNoFault() {
         isJoining = true;
         assertThat(faultyAfter(LONG, "behind", "in-sync", "in-sync")).isEmpty();
