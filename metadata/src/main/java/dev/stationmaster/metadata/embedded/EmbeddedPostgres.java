@@ -5,6 +5,7 @@ import dev.stationmaster.metadata.EmbeddedDatabaseException;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.OperatingSystem;
+import dev.stationmaster.metadata.OwnerOnly;
 import dev.stationmaster.metadata.ProcessExit;
 import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
 import java.io.IOException;
@@ -79,6 +80,10 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
         new MajorUpgrade(config).prepareStart();
         template.ifPresent(file -> new DatabaseTemplate(file).maybeCopy(config, binaries));
         new DatabaseFiles(config, binaries).make(USER);
+        if (system != OperatingSystem.WINDOWS) {
+            // PostgreSQL refuses a directory that its group can write, as after `chmod -R` or Kubernetes' `fsGroup`.
+            OwnerOnly.maybeRestrict(config.dataDirectory());
+        }
         PostmasterFile.disown(config.dataDirectory());
         long giveUp = System.nanoTime() + CRASH_PATIENCE.toNanos();
         while (true) {

@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -96,6 +97,16 @@ class EmbeddedPostgresTest {
             assertThat(stores.status()).isInstanceOf(MetadataStatus.Ready.class);
             assertThat(stores.users().all()).extracting(User::name).contains("before-stop", "before-kill");
         }
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "has no POSIX permissions")
+    void startsOnADirectoryThatWasOpenedToItsGroup() throws IOException {
+        copyInitialised();
+        Files.setPosixFilePermissions(config.dataDirectory(), PosixFilePermissions.fromString("rwxrwx---"));
+        database.start();
+        assertThat(Files.getPosixFilePermissions(config.dataDirectory()))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 
     @Test
