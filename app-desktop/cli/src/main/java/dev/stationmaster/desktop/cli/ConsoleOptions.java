@@ -15,28 +15,35 @@ public final class ConsoleOptions {
     /// The only argument of a start at login: starts the local cluster, and leaves the window closed.
     public static final String AUTOSTART = "--autostart";
 
+    /// The only argument of an installer's request that the open console exit. The cluster keeps running.
+    public static final String QUIT = "--quit";
+
     @Mixin
     private final Remote remote = new Remote();
 
     private ConsoleOptions() {}
 
     public static boolean opensConsole(String[] arguments) {
-        return arguments.length == 0 || arguments[0].matches("--(data|api)(=.*)?|" + AUTOSTART);
+        return arguments.length == 0 || arguments[0].matches("--(data|api)(=.*)?|" + AUTOSTART + "|" + QUIT);
     }
 
     public static boolean isAutostart(List<String> arguments) {
         return arguments.equals(List.of(AUTOSTART));
     }
 
+    public static boolean isQuit(List<String> arguments) {
+        return arguments.equals(List.of(QUIT));
+    }
+
     /// Returns empty if the arguments name no cluster.
     ///
     /// @throws ClusterException if the arguments are not valid
     public static Optional<ConsoleRequest> parse(List<String> arguments) {
-        if (arguments.isEmpty() || isAutostart(arguments)) {
+        if (arguments.isEmpty() || isAutostart(arguments) || isQuit(arguments)) {
             return Optional.empty();
         }
-        if (arguments.getFirst().equals(AUTOSTART)) {
-            throw ClusterException.wrongUsage(AUTOSTART + " cannot be combined with other arguments");
+        if (List.of(AUTOSTART, QUIT).contains(arguments.getFirst())) {
+            throw ClusterException.wrongUsage(arguments.getFirst() + " cannot be combined with other arguments");
         }
         ConsoleOptions options = new ConsoleOptions();
         CommandLine.ParseResult result;

@@ -38,6 +38,12 @@ class ConsoleOptionsTest {
     }
 
     @Test
+    void quitStandsAlone() {
+        assertThatThrownBy(() -> ConsoleOptions.parse(List.of("--quit", "--data", "a")))
+                .hasMessageContaining("--quit cannot be combined");
+    }
+
+    @Test
     void invalidArgumentsAreNamed() {
         assertThatThrownBy(() -> ConsoleOptions.parse(List.of("--data", "a", "status")))
                 .hasMessageContaining("'status'");

@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.remote.SystemPasswordStore;
 import dev.stationmaster.desktop.system.LoginItem;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.tray.TrayModel;
+import dev.stationmaster.metadata.OperatingSystem;
 import dev.stationmaster.metadata.Release;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,12 +37,8 @@ public final class ConsoleApp extends Application {
 
     @Override
     public void init() {
-        Path folder = Preferences.usualFile().resolveSibling("run");
         try {
-            Optional<OnlyConsole> claimed = OnlyConsole.claim(
-                    folder,
-                    System.getenv().getOrDefault("DISPLAY", ""),
-                    getParameters().getRaw());
+            Optional<OnlyConsole> claimed = OnlyConsole.claim(getParameters().getRaw());
             first = claimed.isPresent();
             only = claimed.orElse(null);
         } catch (IOException unknown) {
@@ -83,18 +80,30 @@ public final class ConsoleApp extends Application {
             frame.savePlacement();
             Platform.exit();
         };
-        ConsoleTray icon =
-                new ConsoleTray(local, content, timer, frame::toFront, () -> content.requestQuit(frame::toFront, exit));
+        Runnable quit = () -> content.requestQuit(frame::toFront, exit);
+        ConsoleTray icon = new ConsoleTray(local, content, timer, frame::toFront, quit);
         tray = icon;
         stage.setOnCloseRequest(event -> {
             event.consume();
-            content.requestClose(icon.hasClusterToWatch() ? Optional.of(frame::hide) : Optional.empty(), exit);
+            CloseAction action =
+                    CloseAction.of(OperatingSystem.current(), stage.isIconified(), icon.hasClusterToWatch());
+            if (action == CloseAction.QUIT) {
+                quit.run();
+                return;
+            }
+            // A question is shown inside the window, which may have been closed from the taskbar.
+            stage.setIconified(false);
+            content.requestClose(
+                    action == CloseAction.CLOSE_TO_TRAY ? Optional.of(frame::hide) : Optional.empty(), exit);
         });
         if (ConsoleOptions.isAutostart(getParameters().getRaw())) {
             Path data = Path.of(preferences.get(
                     LoginItem.DATA_PREFERENCE, local.defaultData().toString()));
             content.start(Optional.of(new ConsoleRequest(new KnownCluster.Local(data), "")));
             icon.startCluster();
+            if (!CloseAction.canHideWindow(OperatingSystem.current())) {
+                frame.showMinimized();
+            }
             icon.install(frame::showMinimized);
         } else {
             frame.show();
@@ -105,6 +114,8 @@ public final class ConsoleApp extends Application {
             only.onCall(arguments -> timer.later(() -> {
                 if (ConsoleOptions.isAutostart(arguments)) {
                     icon.startCluster();
+                } else if (ConsoleOptions.isQuit(arguments)) {
+                    quit.run();
                 } else {
                     frame.toFront();
                     ConsoleOptions.parse(arguments).ifPresent(content::open);

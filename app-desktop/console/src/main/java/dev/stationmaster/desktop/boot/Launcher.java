@@ -9,9 +9,13 @@ import dev.stationmaster.desktop.remote.ConsoleRequest;
 import dev.stationmaster.desktop.system.ConsoleLog;
 import dev.stationmaster.metadata.OperatingSystem;
 import dev.stationmaster.metadata.ProcessLog;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /// The program. Without a subcommand it is the console, otherwise the command line, on which no class of JavaFX is
@@ -66,6 +70,9 @@ public final class Launcher {
             System.err.println("stationmaster: " + usage.text());
             return usage.exitCode();
         }
+        if (ConsoleOptions.isQuit(arguments)) {
+            return quitConsole(arguments);
+        }
         boolean hasLog = ProcessLog.tryAddFile(ConsoleLog.file());
         try {
             ConsoleMain.main(normalized.toArray(String[]::new));
@@ -75,9 +82,32 @@ public final class Launcher {
                     .error(ProcessLog.FILE_ONLY, "The console cannot open a window", cause);
             System.err.println("stationmaster: The console cannot open a window ("
                     + String.valueOf(cause.getMessage()).replaceFirst("\\.$", "")
-                    + ")." + (hasLog ? " See " + ConsoleLog.file() + "." : "")
+                    + ")." + glibcHint(OperatingSystem.current(), System.getProperty("os.arch", ""), cause)
+                    + (hasLog ? " See " + ConsoleLog.file() + "." : "")
                     + " To start a cluster without the console, run: stationmaster up");
             return 1;
         }
+    }
+
+    /// Does not wait for the console, which asks its user first if tasks would stop.
+    private static int quitConsole(List<String> arguments) {
+        try {
+            Optional<OnlyConsole> claimed = OnlyConsole.claim(arguments);
+            claimed.ifPresent(OnlyConsole::close);
+            System.out.println(claimed.isPresent() ? "No console is open." : "Asked the console to quit.");
+            return 0;
+        } catch (IOException cause) {
+            System.err.println("stationmaster: Failed to ask the console to quit: " + cause.getMessage());
+            return 1;
+        }
+    }
+
+    /// JavaFX reports a library that needs a newer glibc as missing. `installers/check-systems` checks the version.
+    static String glibcHint(OperatingSystem system, String architecture, Throwable failure) {
+        boolean isLinkError = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(UnsatisfiedLinkError.class::isInstance);
+        return isLinkError && system == OperatingSystem.LINUX && architecture.equals("aarch64")
+                ? " On arm64 it needs glibc 2.38 or newer, as in Debian 13 and Ubuntu 24.04."
+                : "";
     }
 }

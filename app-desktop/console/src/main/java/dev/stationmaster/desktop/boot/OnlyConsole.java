@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.boot;
 
 import dev.stationmaster.desktop.cluster.SocketPlace;
+import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.gateway.ControlChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,6 +42,12 @@ final class OnlyConsole implements AutoCloseable {
     private OnlyConsole(FileChannel file, ControlChannel calls) {
         this.file = file;
         this.calls = calls;
+    }
+
+    /// As [#claim(Path, String, List)], for this user and display.
+    static Optional<OnlyConsole> claim(List<String> arguments) throws IOException {
+        Path folder = Preferences.usualFile().resolveSibling("run");
+        return claim(folder, System.getenv().getOrDefault("DISPLAY", ""), arguments);
     }
 
     /// @param display where its window is, `""` where a system has only one

@@ -7,6 +7,7 @@ import com.sun.tools.attach.VirtualMachine;
 import dev.stationmaster.desktop.cluster.DetachedSupervisor;
 import dev.stationmaster.desktop.cluster.ProcessSession;
 import dev.stationmaster.desktop.remote.SystemPasswordStore;
+import dev.stationmaster.metadata.OperatingSystem;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
@@ -53,6 +54,17 @@ class LauncherTest {
         Path log = home.resolve("stationmaster/console.log");
         assertThat(said).contains(log.toString());
         assertThat(Files.readString(log)).contains("cannot open a window", "Exception");
+    }
+
+    @Test
+    void aLibraryThatFailsToLoadOnLinuxArm64NamesTheGlibcVersion() {
+        Throwable link = new RuntimeException(new UnsatisfiedLinkError("no glassgtk3 in java.library.path"));
+        assertThat(Launcher.glibcHint(OperatingSystem.LINUX, "aarch64", link)).contains("glibc 2.38");
+        assertThat(Launcher.glibcHint(OperatingSystem.LINUX, "amd64", link)).isEmpty();
+        assertThat(Launcher.glibcHint(OperatingSystem.MACOS, "aarch64", link)).isEmpty();
+        Throwable display = new UnsupportedOperationException("Unable to open DISPLAY");
+        assertThat(Launcher.glibcHint(OperatingSystem.LINUX, "aarch64", display))
+                .isEmpty();
     }
 
     @Test

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Consoles and commands as processes of their own, on a machine without a display.
@@ -109,6 +111,36 @@ class ConsoleProcessTest {
         }
         try (ObservedConsole next = new ObservedConsole(home)) {
             next.awaitOutput("restored");
+        }
+    }
+
+    @Test
+    @Order(1)
+    void quitEndsTheOpenConsoleWithoutAQuestionAndKeepsTheCluster(@TempDir Path home) throws Exception {
+        try (ObservedConsole alone = new ObservedConsole(home, "--quit")) {
+            assertThat(alone.awaitExit()).isZero();
+            alone.awaitOutput("No console is open");
+        }
+        try (ObservedConsole open = new ObservedConsole(home, "--data", data.toString())) {
+            open.awaitOutput("· 1 node");
+            try (ObservedConsole quit = new ObservedConsole(home, "--quit")) {
+                assertThat(quit.awaitExit()).isZero();
+            }
+            assertThat(open.awaitExit()).isZero();
+        }
+        assertThat(new SupervisedCluster(data).running(data)).isPresent();
+    }
+
+    @Test
+    @Order(1)
+    @DisabledOnOs(value = OS.MAC, disabledReason = "there the request is Quit")
+    void closingAMinimizedWindowShowsTheQuestion(@TempDir Path home) throws Exception {
+        try (ObservedConsole console = new ObservedConsole(home, "--data", data.toString())) {
+            console.awaitOutput("· 1 node");
+            console.minimize();
+            console.awaitOutput("minimized");
+            console.requestClose();
+            console.awaitOutput("restored", "Close the console?");
         }
     }
 

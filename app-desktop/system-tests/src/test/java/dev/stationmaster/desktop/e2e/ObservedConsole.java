@@ -24,10 +24,12 @@ import javafx.scene.control.Button;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 
 /// The console as a process without a display, which writes what its window shows to a file.
 final class ObservedConsole implements AutoCloseable {
     private static final String MINIMIZE = "minimize";
+    private static final String CLOSE = "close";
 
     private final Process process;
     private final Path output;
@@ -72,6 +74,8 @@ final class ObservedConsole implements AutoCloseable {
                         .forEach(line -> Platform.runLater(() -> {
                             if (line.equals(MINIMIZE)) {
                                 stage.setIconified(true);
+                            } else if (line.equals(CLOSE)) {
+                                stage.fireEvent(new WindowEvent(stage, WindowEvent.WINDOW_CLOSE_REQUEST));
                             } else {
                                 ((Button) stage.getScene().lookup("#" + line)).fire();
                             }
@@ -91,6 +95,10 @@ final class ObservedConsole implements AutoCloseable {
 
     void minimize() throws IOException {
         press(MINIMIZE);
+    }
+
+    void requestClose() throws IOException {
+        press(CLOSE);
     }
 
     void press(String id) throws IOException {
