@@ -27,6 +27,10 @@ esac
 version=$(sed -n '/<artifactId>stationmaster</{n;s/.*<version>\([0-9.]*\).*/\1/p;}' "$home/pom.xml")
 next_version=${version%.*}.$((${version##*.} + 1))
 
+pom_property() {
+  sed -n "s,.*<$1>\(.*\)</$1>.*,\1,p" "$home/pom.xml"
+}
+
 # The name of the package of kind $1 and version $2.
 package_name() {
   case $1 in

@@ -123,7 +123,7 @@ native_launchers() {
     --copyright "$(sed -n 2p NOTICE)" "$@"
   for launcher in "$app"/*.cfg; do
     {
-      printf '[Application]\napp.mainclass=%s\n' $main_class
+      grep -v '^#' jpackage/launcher.cfg
       jar_names | sed 's,^,app.classpath=$APPDIR/,'
       printf '\n[JavaOptions]\n'
       java_options | sed 's/^/java-options=/'

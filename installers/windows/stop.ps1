@@ -10,6 +10,7 @@ $ours | ForEach-Object { if ($_.CommandLine -match '--config "?(.+)\\run\\[^\\]+
 
 $left = $ours | ForEach-Object { Get-Process -Id $_.ProcessId -ErrorAction SilentlyContinue }
 if ($left) {
-    $left | ForEach-Object { $null = $_.CloseMainWindow() }
+    # A console in the tray has no window to close, and an open window would ask a question.
+    & "$folder\stationmaster.exe" --quit
     $left | Wait-Process -Timeout 30 -ErrorAction SilentlyContinue
 }

@@ -60,10 +60,6 @@ fetch_programs() {
   fi
 }
 
-pom_property() {
-  sed -n "s,.*<$1>\(.*\)</$1>.*,\1,p" "$home/pom.xml"
-}
-
 fetch_library() {
   (cd "$home" && "$maven" -q -B -N dependency:copy "-Dartifact=$1" "-DoutputDirectory=$work/libraries")
 }
@@ -138,7 +134,7 @@ install_image() {
   cp "$work/jpackageapplauncher.exe" "$image/stationmaster.exe"
   cp "$work/jpackageapplauncherw.exe" "$image/Stationmaster Console.exe"
   {
-    printf '[Application]\napp.mainclass=dev.stationmaster.desktop.boot.Launcher\n'
+    grep -v '^#' "$home/jpackage/launcher.cfg"
     for jar in "$image"/app/*.jar; do printf 'app.classpath=$APPDIR/%s\n' "${jar##*/}"; done
     printf '\n[JavaOptions]\n'
     grep -v '^#' "$home/jpackage/options.txt" | sed 's/^/java-options=/'

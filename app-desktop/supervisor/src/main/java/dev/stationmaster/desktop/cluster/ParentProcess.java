@@ -37,7 +37,7 @@ public final class ParentProcess {
         return new ParentProcess(List.copyOf(ancestors), hadExited);
     }
 
-    /// Windows has no `exec`: a batch file keeps its `cmd.exe`, and jpackage's launcher starts itself a second time.
+    /// Windows has no `exec`: a batch file keeps its `cmd.exe`, and jpackage's launcher may start itself again.
     private static boolean isWindowsLauncher(ProcessHandle process) {
         String program = process.info().command().orElse("").toLowerCase(Locale.ROOT);
         return OperatingSystem.current() == OperatingSystem.WINDOWS
