@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.system;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 
 /// The login item of Linux desktops: a file in `~/.config/autostart`.
@@ -24,7 +25,9 @@ public final class AutostartEntry implements LoginItem {
 
     @Override
     public boolean isEnabled() throws IOException {
-        return Files.exists(file) && Files.readAllLines(file).stream().noneMatch(DISABLED::contains);
+        List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
+        return lines.contains("TryExec=" + escape(launcher.toString()))
+                && lines.stream().noneMatch(DISABLED::contains);
     }
 
     @Override

@@ -1,19 +1,26 @@
 package dev.stationmaster.desktop.system;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /// The login item of macOS: a property list in `~/Library/LaunchAgents`.
 final class LaunchAgent implements LoginItem {
     private static final String LABEL = "dev.stationmaster.console";
+    /// The privacy controls of macOS deny these to an agent, and a volume may not be mounted at login.
+    private static final List<String> PROTECTED_DIRECTORIES = List.of(
+            "Desktop", "Documents", "Downloads", "Library/CloudStorage", "Library/Mobile Documents", "/Volumes");
 
+    private final Path home;
     private final Path directory;
     private final Path file;
     private final Path launcher;
     private final String argument;
 
     LaunchAgent(Path home, Path launcher, String argument) {
+        this.home = home;
         this.directory = home.resolve("Library/LaunchAgents");
         this.file = directory.resolve(LABEL + ".plist");
         this.launcher = launcher;
@@ -21,8 +28,10 @@ final class LaunchAgent implements LoginItem {
     }
 
     @Override
-    public boolean isEnabled() {
-        return Files.exists(file);
+    public boolean isEnabled() throws IOException {
+        return Files.exists(file)
+                && new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                        .contains("<string>" + escape(launcher.toString()) + "</string>");
     }
 
     @Override
@@ -31,6 +40,7 @@ final class LaunchAgent implements LoginItem {
             Files.deleteIfExists(file);
             return;
         }
+        checkLocation();
         // Without AbandonProcessGroup, launchd kills the cluster when the console quits. Without ProcessType, it
         // throttles CPU and I/O.
         String agent = """
@@ -48,6 +58,21 @@ final class LaunchAgent implements LoginItem {
                 """.formatted(LABEL, escape(launcher.toString()), escape(argument));
         Files.createDirectories(directory);
         Files.writeString(file, agent);
+    }
+
+    private void checkLocation() throws IOException {
+        String path = launcher.toString();
+        if (path.contains("/AppTranslocation/")) {
+            throw new IOException("macOS runs Stationmaster from a temporary copy. "
+                    + "Move it to Applications with the Finder, and open it there.");
+        }
+        for (String name : PROTECTED_DIRECTORIES) {
+            String prefix = home.resolve(name) + "/";
+            if (path.regionMatches(true, 0, prefix, 0, prefix.length())) {
+                throw new IOException("macOS may not start a program in " + home.resolve(name) + " at login. "
+                        + "Move the app to Applications, or a checkout to a directory such as ~/Developer.");
+            }
+        }
     }
 
     private static String escape(String text) {

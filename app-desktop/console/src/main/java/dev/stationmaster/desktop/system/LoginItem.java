@@ -10,6 +10,7 @@ public interface LoginItem {
     /// The preference that holds the data directory to start. It is no argument, which Windows could damage.
     String DATA_PREFERENCE = "autostart.data";
 
+    /// False if the entry runs another program, as it does after this one was moved.
     boolean isEnabled() throws IOException;
 
     void setEnabled(boolean isEnabled) throws IOException;

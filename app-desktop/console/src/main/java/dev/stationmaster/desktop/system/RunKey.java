@@ -13,18 +13,21 @@ final class RunKey implements LoginItem {
     private static final String NAME = "Stationmaster";
     private static final int COMMAND_LENGTH_MAX = 260;
 
-    private final Path launcher;
+    private final String quotedLauncher;
     private final String argument;
 
     RunKey(Path launcher, String argument) {
-        this.launcher = launcher;
+        // A Windows path cannot contain a double quote.
+        this.quotedLauncher = "\"" + launcher + "\"";
         this.argument = argument;
     }
 
     @Override
     public boolean isEnabled() throws IOException {
         try {
-            return Advapi32Util.registryValueExists(HKEY_CURRENT_USER, KEY, NAME);
+            return exists()
+                    && Advapi32Util.registryGetValue(HKEY_CURRENT_USER, KEY, NAME) instanceof String command
+                    && command.regionMatches(true, 0, quotedLauncher, 0, quotedLauncher.length());
         } catch (Win32Exception failure) {
             throw new IOException("HKEY_CURRENT_USER\\" + KEY + ": " + failure.getMessage(), failure);
         }
@@ -37,7 +40,7 @@ final class RunKey implements LoginItem {
                 String command = command();
                 Advapi32Util.registryCreateKey(HKEY_CURRENT_USER, KEY);
                 Advapi32Util.registrySetStringValue(HKEY_CURRENT_USER, KEY, NAME, command);
-            } else if (isEnabled()) {
+            } else if (exists()) {
                 Advapi32Util.registryDeleteValue(HKEY_CURRENT_USER, KEY, NAME);
             }
         } catch (Win32Exception failure) {
@@ -45,9 +48,12 @@ final class RunKey implements LoginItem {
         }
     }
 
-    /// A Windows path cannot contain a double quote.
+    private static boolean exists() {
+        return Advapi32Util.registryValueExists(HKEY_CURRENT_USER, KEY, NAME);
+    }
+
     String command() throws IOException {
-        String command = "\"" + launcher + "\" " + argument;
+        String command = quotedLauncher + " " + argument;
         if (command.length() > COMMAND_LENGTH_MAX) {
             throw new IOException("the command " + command + " has " + command.length()
                     + " characters, and Windows allows " + COMMAND_LENGTH_MAX);

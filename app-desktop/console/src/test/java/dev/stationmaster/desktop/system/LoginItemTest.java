@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.w3c.dom.Document;
 
 class LoginItemTest {
@@ -63,6 +65,34 @@ class LoginItemTest {
                 .isEqualTo("true");
         item.setEnabled(false);
         assertThat(item.isEnabled()).isFalse();
+    }
+
+    @Test
+    void anEntryForAProgramThatWasMovedIsOff() throws IOException {
+        Path before = home.resolve("Documents & more/stationmaster");
+        Path after = home.resolve("src/stationmaster");
+        new AutostartEntry(home, before, "--autostart").setEnabled(true);
+        assertThat(new AutostartEntry(home, before, "--autostart").isEnabled()).isTrue();
+        assertThat(new AutostartEntry(home, after, "--autostart").isEnabled()).isFalse();
+        new LaunchAgent(home, before, "--autostart").setEnabled(true);
+        assertThat(new LaunchAgent(home, before, "--autostart").isEnabled()).isTrue();
+        assertThat(new LaunchAgent(home, after, "--autostart").isEnabled()).isFalse();
+    }
+
+    @ParameterizedTest
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "its paths have another separator")
+    @CsvSource({
+        "Documents/checkout/stationmaster, Documents",
+        "desktop/checkout/stationmaster, Desktop",
+        "Downloads/Stationmaster.app/Contents/MacOS/Stationmaster, Downloads",
+        "/Volumes/Stationmaster/Stationmaster.app/Contents/MacOS/Stationmaster, /Volumes",
+        "/private/var/folders/x/T/AppTranslocation/1/d/Stationmaster.app/Contents/MacOS/Stationmaster, temporary copy"
+    })
+    void aLaunchAgentThatMacosWouldNotRunIsRefused(String launcher, String reason) throws IOException {
+        LoginItem item = new LaunchAgent(home, home.resolve(launcher), "--autostart");
+        assertThatThrownBy(() -> item.setEnabled(true)).hasMessageContainingAll(reason, "to Applications");
+        assertThat(home).isEmptyDirectory();
+        item.setEnabled(false);
     }
 
     @Test
