@@ -59,6 +59,10 @@ build_dmg() {
     plutil -replace $key -string "$version" "$image/Contents/Info.plist"
   done
   plutil -replace LSMinimumSystemVersion -string 13.0 "$image/Contents/Info.plist"
+  # macOS 15 shows this when it asks for the Local Network permission.
+  plutil -replace NSLocalNetworkUsageDescription \
+    -string "Stationmaster connects to the clusters, databases and webhooks that you configure on your local network." \
+    "$image/Contents/Info.plist"
   # From the inside out: a bundle's signature seals those in it.
   xattr -crs "$image"
   machine_code "$runtime" | while read -r code; do sign "$code"; done

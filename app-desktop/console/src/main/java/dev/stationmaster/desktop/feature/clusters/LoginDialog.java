@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.remote.KnownCluster;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.engine.contract.TlsFiles;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.util.Locale;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -151,7 +152,8 @@ public final class LoginDialog {
         String where = cluster.api().getAuthority();
         switch (rejection) {
             case LoginResult.Failed(var reason, var detail) ->
-                showProblem(t("remote.failed." + reason, where, cluster.user(), detail));
+                showProblem(t("remote.failed." + reason, where, cluster.user(), detail)
+                        + localNetworkHint(reason, OperatingSystem.current()));
             case LoginResult.OtherVersion(var theirs, var ours) -> {
                 showProblem(t("remote.version", where, theirs, ours));
                 result.getChildren().add(Labels.button("remote-anyway", t("remote.version.anyway"), () -> {
@@ -162,6 +164,13 @@ public final class LoginDialog {
             case LoginResult.Untrusted(var presented) -> offerTrust(cluster, presented);
             case LoginResult.Accepted _ -> result.getChildren().clear();
         }
+    }
+
+    /// Since macOS 15, a program without the Local Network permission fails to connect as if there were no route.
+    static String localNetworkHint(LoginResult.Reason reason, OperatingSystem system) {
+        return reason == LoginResult.Reason.REFUSED && system == OperatingSystem.MACOS
+                ? " " + t("remote.local.network")
+                : "";
     }
 
     private void offerTrust(KnownCluster.Remote cluster, ServerCertificate presented) {

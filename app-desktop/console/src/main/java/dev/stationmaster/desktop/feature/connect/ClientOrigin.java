@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.cluster.ClusterOptions;
 import dev.stationmaster.desktop.cluster.MachineAddress;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.ProtocolAddresses;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +51,7 @@ public record ClientOrigin(Kind kind, String label, String host) {
     }
 
     /// What such a client needs beside the snippet, or `""`.
-    String hint(ConnectView view) {
+    String hint(ConnectView view, OperatingSystem system) {
         if (kind == Kind.THIS_COMPUTER) {
             return "";
         }
@@ -60,7 +61,10 @@ public record ClientOrigin(Kind kind, String label, String host) {
         if (host.isEmpty()) {
             return t("connect.from.offline");
         }
-        return t(kind == Kind.DOCKER ? "connect.from.docker.hint" : "connect.from.device.hint")
+        String firewall = system == OperatingSystem.WINDOWS
+                ? t("connect.from.device.hint.windows")
+                : t("connect.from.device.hint");
+        return (kind == Kind.DOCKER ? t("connect.from.docker.hint") : firewall)
                 + (view.tls() == null ? "" : " " + t("connect.from.tls"));
     }
 

@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.shell.ClusterEvent;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.gateway.contract.ConnectView;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.util.List;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
@@ -63,7 +64,7 @@ final class OriginBar {
         if (origin == null) {
             return view;
         }
-        hint.setText(origin.hint(view));
+        hint.setText(origin.hint(view, OperatingSystem.current()));
         allow.setVisible(origin.isRefusedBy(view));
         return origin.apply(view);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.desktop.cluster.MachineAddress;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.ProtocolAddresses;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,14 @@ class ClientOriginTest {
 
         assertThat(ORIGINS).extracting(origin -> origin.isRefusedBy(view)).containsExactly(false, true, true);
         assertThat(ORIGINS).extracting(origin -> origin.apply(view)).containsOnly(view);
+    }
+
+    @Test
+    void onWindowsTheFirewallHintNamesJava() {
+        ConnectView view = view("0.0.0.0", "127.0.0.1");
+
+        assertThat(ORIGINS.get(1).hint(view, OperatingSystem.WINDOWS)).contains("Windows Firewall", "Java");
+        assertThat(ORIGINS.get(1).hint(view, OperatingSystem.LINUX)).startsWith("A firewall");
     }
 
     @Test
