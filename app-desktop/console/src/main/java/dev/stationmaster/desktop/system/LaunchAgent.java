@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// The login item of macOS: a property list in `~/Library/LaunchAgents`.
 final class LaunchAgent implements LoginItem {
@@ -29,7 +30,8 @@ final class LaunchAgent implements LoginItem {
 
     @Override
     public boolean isEnabled() throws IOException {
-        return Files.exists(file)
+        return locationProblem().isEmpty()
+                && Files.exists(file)
                 && new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
                         .contains("<string>" + escape(launcher.toString()) + "</string>");
     }
@@ -40,7 +42,10 @@ final class LaunchAgent implements LoginItem {
             Files.deleteIfExists(file);
             return;
         }
-        checkLocation();
+        Optional<String> problem = locationProblem();
+        if (problem.isPresent()) {
+            throw new IOException(problem.get());
+        }
         // Without AbandonProcessGroup, launchd kills the cluster when the console quits. Without ProcessType, it
         // throttles CPU and I/O.
         String agent = """
@@ -60,19 +65,21 @@ final class LaunchAgent implements LoginItem {
         Files.writeString(file, agent);
     }
 
-    private void checkLocation() throws IOException {
+    /// Why macOS would not start the launcher at login.
+    private Optional<String> locationProblem() {
         String path = launcher.toString();
         if (path.contains("/AppTranslocation/")) {
-            throw new IOException("macOS runs Stationmaster from a temporary copy. "
+            return Optional.of("macOS runs Stationmaster from a temporary copy. "
                     + "Move it to Applications with the Finder, and open it there.");
         }
         for (String name : PROTECTED_DIRECTORIES) {
             String prefix = home.resolve(name) + "/";
             if (path.regionMatches(true, 0, prefix, 0, prefix.length())) {
-                throw new IOException("macOS may not start a program in " + home.resolve(name) + " at login. "
+                return Optional.of("macOS may not start a program in " + home.resolve(name) + " at login. "
                         + "Move the app to Applications, or a checkout to a directory such as ~/Developer.");
             }
         }
+        return Optional.empty();
     }
 
     private static String escape(String text) {

@@ -92,6 +92,12 @@ class LoginItemTest {
         LoginItem item = new LaunchAgent(home, home.resolve(launcher), "--autostart");
         assertThatThrownBy(() -> item.setEnabled(true)).hasMessageContainingAll(reason, "to Applications");
         assertThat(home).isEmptyDirectory();
+
+        // Release 0.4.0 wrote an agent for any location.
+        Path agents = Files.createDirectories(home.resolve("Library/LaunchAgents"));
+        Files.writeString(
+                agents.resolve("dev.stationmaster.console.plist"), "<string>" + home.resolve(launcher) + "</string>");
+        assertThat(item.isEnabled()).isFalse();
         item.setEnabled(false);
     }
 
