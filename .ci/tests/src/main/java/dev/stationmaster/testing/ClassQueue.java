@@ -23,7 +23,8 @@ public final class ClassQueue implements ExecutionCondition {
         if (!isTopLevelClass) {
             return ConditionEvaluationResult.enabled("its class is claimed");
         }
-        Path claims = Path.of(context.getConfigurationParameter(CLAIMS_DIRECTORY).orElseThrow());
+        Path claims =
+                Path.of(context.getConfigurationParameter(CLAIMS_DIRECTORY).orElseThrow());
         try {
             Files.createDirectories(claims);
             Files.createFile(claims.resolve(context.getRequiredTestClass().getName()));
