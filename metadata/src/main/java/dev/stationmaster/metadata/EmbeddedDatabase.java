@@ -78,9 +78,9 @@ public interface EmbeddedDatabase {
         return new EmbeddedPostgres(config).dump();
     }
 
-    /// Copies all rows of a running database that nothing writes to, into one that has none of its own. The target gets
-    /// all rows or none, and the source's schema version. A target that has exactly these rows is left as it is, so
-    /// an interrupted call can be repeated.
+    /// Copies all rows of a running database that nothing writes to, into one that has none of its own. The
+    /// target gets all rows or none, and the source's schema version. A target that has exactly these rows is
+    /// left as it is, so an interrupted call can be repeated.
     ///
     /// @param dump a temporary file
     /// @throws EmbeddedDatabaseException if the target has other data, or the copy fails

@@ -74,7 +74,8 @@ final class DatabaseMove {
     /// A start that fails after the move must not look like a failed move, whose target the user would recreate.
     RuntimeException mentionIn(RuntimeException startFailure) {
         return result.isPresent() && startFailure instanceof ClusterException failure
-                ? new ClusterException(failure.code(), failure.exitCode(), failure.text() + "\n" + result.get(), failure)
+                ? new ClusterException(
+                        failure.code(), failure.exitCode(), failure.text() + "\n" + result.get(), failure)
                 : startFailure;
     }
 

@@ -61,7 +61,9 @@ record SavedNetwork(
     private static List<String> validateOrigins(List<String> origins, DataDirectory data) {
         try {
             // A null in the file is reported like any other invalid origin.
-            return new AllowedOrigins(false, origins.stream().map(String::valueOf).toList()).configured();
+            return new AllowedOrigins(
+                            false, origins.stream().map(String::valueOf).toList())
+                    .configured();
         } catch (IllegalArgumentException cause) {
             throw ClusterException.failed("SM-DATA-DAMAGED", data.networkFile() + ": " + cause.getMessage());
         }

@@ -65,13 +65,14 @@ final class CheckedWorkload implements AutoCloseable {
 
     void startPublishers() {
         publishing = true;
-        stream.nodes().forEach(node -> publishers.add(start("publisher-" + node, () -> {
-            long previous = 0;
-            while (publishing) {
-                previous = publishBurst(node, previous);
-                Thread.sleep(bulk ? Duration.ZERO : BURST_INTERVAL);
-            }
-        })));
+        stream.nodes()
+                .forEach(node -> publishers.add(start("publisher-" + node, () -> {
+                    long previous = 0;
+                    while (publishing) {
+                        previous = publishBurst(node, previous);
+                        Thread.sleep(bulk ? Duration.ZERO : BURST_INTERVAL);
+                    }
+                })));
     }
 
     void startConsumer(int node) {

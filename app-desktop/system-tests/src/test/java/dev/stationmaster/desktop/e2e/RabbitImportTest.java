@@ -184,7 +184,8 @@ class RabbitImportTest {
         sensor.basicPublish("readings", "", null, new byte[4]);
         sensor.waitForConfirmsOrDie(TIMEOUT.toMillis());
 
-        assertThat(cluster.amqp(ROOT, PASSWORD, "plant").messageCount("archive")).isOne();
+        assertThat(cluster.amqp(ROOT, PASSWORD, "plant").messageCount("archive"))
+                .isOne();
         assertThatThrownBy(() -> sensor.exchangeDelete("readings")).hasStackTraceContaining("ACCESS_REFUSED");
         assertThatThrownBy(() -> cluster.amqp("sensor", "long enough", "plant").exchangeDeclare("new", "fanout"))
                 .hasStackTraceContaining("ACCESS_REFUSED");

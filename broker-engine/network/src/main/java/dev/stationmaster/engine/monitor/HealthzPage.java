@@ -104,7 +104,8 @@ final class HealthzPage implements Page {
     }
 
     /// For a readiness probe. It holds back a rolling update until the node has caught up. Afterwards only a fault
-    /// of this node alone fails it: a disruption budget must count that, but a lost quorum must leave pods in service.
+    /// of this node alone fails it: a disruption budget must count that, but a lost quorum must leave pods in
+    /// service.
     private Optional<HealthError> checkCaughtUp() {
         if (sources.clients().isLameDuck()) {
             return Optional.of(new HealthError(503, "CONNECTION", "no longer accepting client connections"));

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Tries the MQTT, AMQP and gRPC rows in nats-permissions.md as each kind of user, and looks at what the station holds.
+/// Tries the MQTT, AMQP and gRPC rows in nats-permissions.md as each kind of user, and looks at what the station
+/// holds.
 @IntegrationTest
 class ProtocolPermissionsTest {
     private static final List<String> USERS =

@@ -44,7 +44,8 @@ final class HighWaterMark implements Closeable {
     /// Stores `initial`, with the provenance of these files and of this boot.
     static HighWaterMark open(Path groupDirectory, MarkRecord initial) throws IOException {
         Files.createDirectories(groupDirectory);
-        RandomAccessFile file = new RandomAccessFile(groupDirectory.resolve(FILE).toFile(), "rw");
+        RandomAccessFile file =
+                new RandomAccessFile(groupDirectory.resolve(FILE).toFile(), "rw");
         try {
             if (file.length() == 0 || !Files.exists(groupDirectory.resolve(STAMP))) {
                 WholeFile.write(groupDirectory.resolve(STAMP));

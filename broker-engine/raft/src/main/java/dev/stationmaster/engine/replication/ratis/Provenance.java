@@ -30,9 +30,10 @@ final class Provenance {
         }
     }
 
-    /// Changes when the files are replaced by copies, because a copy keeps neither the inode nor its change time. It
-    /// survives renaming their directory, and also rolling back the whole file system. It needlessly changes with their
-    /// owner or mode, so it counts only where a [Sentinel] is unknown. Release 0.4.0 knows nothing else.
+    /// Changes when the files are replaced by copies, because a copy keeps neither the inode nor its change
+    /// time. It survives renaming their directory, and also rolling back the whole file system. It needlessly
+    /// changes with their owner or mode, so it counts only where a [Sentinel] is unknown. Release 0.4.0 knows
+    /// nothing else.
     ///
     /// @param overwritten a file that is only ever written in place
     /// @param constant a file that is never written

@@ -80,7 +80,8 @@ class RestoredReplicaTest {
         var _ = group.leader();
         group.awaitTrue(
                 "a renewal",
-                () -> !List.of(opened, Provenance.UNKNOWN).contains(mark.current().sentinel()));
+                () -> !List.of(opened, Provenance.UNKNOWN)
+                        .contains(mark.current().sentinel()));
 
         second.stop();
         group.network.isolate(second.id);
