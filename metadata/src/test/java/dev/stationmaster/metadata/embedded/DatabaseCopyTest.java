@@ -133,8 +133,8 @@ class DatabaseCopyTest {
         Map<String, String> rows = new TreeMap<>();
         try (Connection connection = new PostgresDataSource(database, Map.of()).getConnection()) {
             for (String table : DatabaseDump.tables(connection).keySet()) {
-                String query = "select '%s', string_agg(t::text, ' ' order by t::text) from %s t";
-                rows.putAll(DatabaseDump.pairs(connection, query.formatted(table, table)));
+                String query = "select '" + table + "', string_agg(t::text, ' ' order by t::text) from " + table + " t";
+                rows.putAll(DatabaseDump.pairs(connection, query));
             }
         }
         return rows;
