@@ -574,7 +574,6 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         } else {
             return false;
         }
-        backlog.passSettledAhead();
         if (settled > 0) {
             if (config.ackPolicy() == AckPolicy.EXPLICIT) {
                 recorder.setDisposition(sequence, disposition);
@@ -585,6 +584,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
                 stream.takeOut(sequence);
             }
         }
+        // Last, because it may send the record, which must include the disposition.
+        backlog.passSettledAhead();
         return true;
     }
 

@@ -840,6 +840,28 @@ class PullDeliveryTest {
     }
 
     @Test
+    void aReplyThatFillsAProgressRecordKeepsItsDisposition() {
+        world.ack(deliveredFromWorkQueue(""), "+ACK");
+        world.group.advance(1_000);
+        world.store("W", "w", 2);
+        world.pull("W", "d", "I", "2");
+        List<Message> got = world.messages("I");
+        changeLeader();
+        // A record is sent at once with its 8,192nd settlement, and repeated ones count.
+        for (int i = 0; i < 8_191; i++) {
+            world.ack(got.getFirst(), "+ACK");
+        }
+
+        world.ack(got.getLast(), "+ACK " + Disposition.EXPIRED.label());
+
+        assertThat(world.group.applied.getLast())
+                .isInstanceOfSatisfying(
+                        PartitionCommand.Progress.class,
+                        record -> assertThat(record.progress().dispositions())
+                                .containsExactly(new DispositionRanges.Entry(3, 3, Disposition.EXPIRED)));
+    }
+
+    @Test
     void withAckPolicyAllSuchAnAnswerSettlesEverythingBefore() {
         world.call(
                 "$JS.API.CONSUMER.DURABLE.CREATE.S.d",
