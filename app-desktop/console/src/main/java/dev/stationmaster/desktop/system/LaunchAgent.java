@@ -30,8 +30,11 @@ final class LaunchAgent implements LoginItem {
 
     @Override
     public boolean isEnabled() throws IOException {
-        return locationProblem().isEmpty()
-                && Files.exists(file)
+        return locationProblem().isEmpty() && namesLauncher();
+    }
+
+    private boolean namesLauncher() throws IOException {
+        return Files.exists(file)
                 && new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
                         .contains("<string>" + escape(launcher.toString()) + "</string>");
     }
@@ -44,6 +47,10 @@ final class LaunchAgent implements LoginItem {
         }
         Optional<String> problem = locationProblem();
         if (problem.isPresent()) {
+            // Release 0.4.0 wrote an agent for any location. It is shown as off, so it cannot be turned off.
+            if (namesLauncher()) {
+                Files.delete(file);
+            }
             throw new IOException(problem.get());
         }
         // Without AbandonProcessGroup, launchd kills the cluster when the console quits. Without ProcessType, it

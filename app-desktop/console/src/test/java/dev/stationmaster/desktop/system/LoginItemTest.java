@@ -98,7 +98,8 @@ class LoginItemTest {
         Files.writeString(
                 agents.resolve("dev.stationmaster.console.plist"), "<string>" + home.resolve(launcher) + "</string>");
         assertThat(item.isEnabled()).isFalse();
-        item.setEnabled(false);
+        assertThatThrownBy(() -> item.setEnabled(true)).hasMessageContaining(reason);
+        assertThat(agents).isEmptyDirectory();
     }
 
     @Test
