@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.stationmaster.engine.contract.AllowedOrigins;
 import java.util.List;
 import java.util.Map;
@@ -13,14 +14,13 @@ import org.jspecify.annotations.Nullable;
 /// @param portBases node 1's ports by the keys of `--port-base`
 /// @param movedPorts single ports that replace what the bases give, by names such as `client-2`
 record SavedNetwork(
-        int formatVersion,
-        String host,
-        Map<String, Integer> portBases,
-        Map<String, Integer> movedPorts,
-        List<String> allowedOrigins) {
-    private static final int FORMAT_VERSION = 1;
-    static final SavedNetwork DEFAULT =
-            new SavedNetwork(FORMAT_VERSION, ClusterOptions.LOOPBACK, Map.of(), Map.of(), List.of());
+        String host, Map<String, Integer> portBases, Map<String, Integer> movedPorts, List<String> allowedOrigins) {
+    private static final int FORMAT_VERSION = 2;
+
+    /// Written while no origin is allowed, so that release 0.4.0 can still read the file.
+    private static final int VERSION_WITHOUT_ORIGINS = 1;
+
+    static final SavedNetwork DEFAULT = new SavedNetwork(ClusterOptions.LOOPBACK, Map.of(), Map.of(), List.of());
 
     /// The file, in which every field is optional.
     private record Stored(
@@ -28,7 +28,9 @@ record SavedNetwork(
             @Nullable String host,
             @Nullable Map<String, Integer> portBases,
             @Nullable Map<String, Integer> movedPorts,
-            @Nullable List<String> allowedOrigins) {}
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+            List<String> allowedOrigins) {}
 
     SavedNetwork {
         portBases = new TreeMap<>(portBases);
@@ -51,7 +53,6 @@ record SavedNetwork(
                             + FORMAT_VERSION + "; start the newer release");
         }
         return new SavedNetwork(
-                FORMAT_VERSION,
                 Objects.requireNonNullElse(stored.host(), ClusterOptions.LOOPBACK),
                 validate(stored.portBases(), data),
                 validate(stored.movedPorts(), data),
@@ -86,7 +87,8 @@ record SavedNetwork(
     /// Writes nothing if the file would not change.
     void write(DataDirectory data) {
         if (!equals(read(data))) {
-            JsonFile.write(data.networkFile(), this);
+            int version = allowedOrigins.isEmpty() ? VERSION_WITHOUT_ORIGINS : FORMAT_VERSION;
+            JsonFile.write(data.networkFile(), new Stored(version, host, portBases, movedPorts, allowedOrigins));
         }
     }
 
@@ -96,11 +98,11 @@ record SavedNetwork(
     }
 
     SavedNetwork withHost(String newHost) {
-        return new SavedNetwork(formatVersion, newHost, portBases, movedPorts, allowedOrigins);
+        return new SavedNetwork(newHost, portBases, movedPorts, allowedOrigins);
     }
 
     SavedNetwork withOrigins(List<String> origins) {
-        return new SavedNetwork(formatVersion, host, portBases, movedPorts, origins);
+        return new SavedNetwork(host, portBases, movedPorts, origins);
     }
 
     /// Each base replaces all saved ports of its kind.
@@ -111,7 +113,7 @@ record SavedNetwork(
             newBases.put(key.word(), port);
             ClusterPorts.names(ClusterPorts.NODES_MAX, key).forEach(name -> newMoved.remove(name.toString()));
         });
-        return new SavedNetwork(formatVersion, host, newBases, newMoved, allowedOrigins);
+        return new SavedNetwork(host, newBases, newMoved, allowedOrigins);
     }
 
     /// Records each of these ports that the present settings would not give.
@@ -125,7 +127,7 @@ record SavedNetwork(
                 }
             }
         }
-        return new SavedNetwork(formatVersion, host, portBases, newMoved, allowedOrigins);
+        return new SavedNetwork(host, portBases, newMoved, allowedOrigins);
     }
 
     /// What to save once a start with these options and ports has succeeded.

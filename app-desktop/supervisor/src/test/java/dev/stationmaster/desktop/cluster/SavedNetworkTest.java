@@ -84,11 +84,23 @@ class SavedNetworkTest {
     }
 
     @Test
-    void originsInAFileOfVersion1AreRead() throws IOException {
+    void aFileOfVersion2IsRead() throws IOException {
         Files.writeString(data.networkFile(), """
-                {"formatVersion": 1, "allowedOrigins": ["https://shop.example"]}""");
+                {"formatVersion": 2, "allowedOrigins": ["https://shop.example"]}""");
 
         assertThat(options().build().allowedOrigins()).containsExactly("https://shop.example");
+    }
+
+    @Test
+    void version2IsWrittenOnlyWithOrigins() {
+        start(options().allowedOrigins(List.of("https://shop.example")));
+        assertThat(data.networkFile()).content().containsIgnoringWhitespaces("\"formatVersion\": 2");
+
+        start(options().allowedOrigins(List.of()));
+        assertThat(data.networkFile())
+                .content()
+                .containsIgnoringWhitespaces("\"formatVersion\": 1")
+                .doesNotContain("allowedOrigins");
     }
 
     @Test
@@ -123,7 +135,7 @@ class SavedNetworkTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {"formatVersion": 2}            | has format version 2
+            {"formatVersion": 3}            | has format version 3
             {"portBases": {"api": 70000}}   | port api must be between 1 and 65535, got 70000
             {"movedPorts": {"api": null}}   | port api must be between 1 and 65535, got null
             {"allowedOrigins": ["shop"]}    | invalid allowed origin shop
