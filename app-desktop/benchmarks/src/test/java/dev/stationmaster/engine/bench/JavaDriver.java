@@ -17,10 +17,14 @@ record JavaDriver(ServerKind kind, Connection connection) implements Driver {
     private static final int BATCH = 1_000;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    /// For an asynchronous publish. A server that fsyncs each message needs 4,000 fsyncs to reach the end of a window.
+    private static final Duration ACK_TIMEOUT = Duration.ofMinutes(5);
+
     static Connection connect(Server server) throws Exception {
         return Nats.connect(io.nats.client.Options.builder()
                 .server(server.url())
                 .maxMessagesInOutgoingQueue(20_000)
+                .requestCleanupInterval(ACK_TIMEOUT)
                 .connectionTimeout(Duration.ofSeconds(10))
                 .errorListener(new io.nats.client.ErrorListener() {})
                 .build());
@@ -37,12 +41,13 @@ record JavaDriver(ServerKind kind, Connection connection) implements Driver {
             stream.publishAsync(Streams.SUBJECT, payload).whenComplete((ack, fault) -> {
                 if (fault != null) {
                     failure.set(fault);
+                } else {
+                    acknowledged.incrementAndGet();
                 }
-                acknowledged.incrementAndGet();
                 free.release();
             });
         }
-        if (!free.tryAcquire(window, PATIENCE.toSeconds(), TimeUnit.SECONDS) || failure.get() != null) {
+        if (!free.tryAcquire(window, ACK_TIMEOUT.toSeconds(), TimeUnit.SECONDS) || failure.get() != null) {
             throw new IllegalStateException(
                     kind.title() + " acknowledged " + acknowledged + " of " + count, failure.get());
         }
