@@ -28,7 +28,7 @@ const faultRuns = (index) => ({
 /** @param {string} suite @returns {Part} */
 const debianTrial = (suite) => ({
   name: `debian-${suite}`,
-  commands: { build: "installers/build jars runtime image rehearsal deb", trial: `installers/linux/try-debian ${suite}` },
+  commands: { build: "installers/build jars runtime image rehearsal deb tar", trial: `installers/linux/try-debian ${suite}` },
   tools: ["packaging"],
   needsRoot: true,
 });
