@@ -117,6 +117,9 @@ class ClusterLedgerTest {
     }
 
     private static void eventually(ThrowingRunnable check) {
-        await().atMost(TIMEOUT).pollDelay(Duration.ZERO).ignoreExceptions().untilAsserted(check);
+        await().atMost(ThreeBrokers.RETRY_TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptions()
+                .untilAsserted(check);
     }
 }

@@ -67,7 +67,7 @@ class ClusterStreamsTest {
     /// Retries, because a node gives up a leadership transfer after three seconds.
     private static void stepDown(Connection connection, String stream) {
         await().pollDelay(Duration.ZERO)
-                .atMost(PATIENCE)
+                .atMost(ThreeBrokers.RETRY_TIMEOUT)
                 .untilAsserted(() -> assertThat(call(connection, "STREAM.LEADER.STEPDOWN." + stream))
                         .contains("\"success\":true"));
     }
@@ -76,7 +76,7 @@ class ClusterStreamsTest {
     void everyReplicaProvesThatItIsInSync() throws Exception {
         try (Connection connection = cluster.connect(2)) {
             for (String node : List.of("$SM.NODE.1", "$SM.NODE.2", "$SM.NODE.3")) {
-                await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+                await().atMost(ThreeBrokers.RETRY_TIMEOUT).ignoreExceptions().untilAsserted(() -> {
                     Message reply = connection.request(node, new byte[0], PATIENCE);
                     JsonNode health =
                             JsonMapper.shared().readTree(reply.getData()).get("health");
@@ -92,21 +92,27 @@ class ClusterStreamsTest {
         try (Connection connection = cluster.connect(1)) {
             JetStreamManagement jsm = connection.jetStreamManagement();
             JetStream js = connection.jetStream();
-            jsm.addStream(StreamConfiguration.builder()
-                    .name("origin")
-                    .subjects("o")
-                    .replicas(3)
-                    .build());
-            jsm.addStream(StreamConfiguration.builder()
-                    .name("mirror")
-                    .mirror(Mirror.builder().sourceName("origin").build())
-                    .replicas(3)
-                    .build());
-            jsm.addStream(StreamConfiguration.builder()
-                    .name("sourced")
-                    .addSource(Source.builder().sourceName("origin").build())
-                    .replicas(3)
-                    .build());
+            ThreeBrokers.addStream(
+                    connection,
+                    StreamConfiguration.builder()
+                            .name("origin")
+                            .subjects("o")
+                            .replicas(3)
+                            .build());
+            ThreeBrokers.addStream(
+                    connection,
+                    StreamConfiguration.builder()
+                            .name("mirror")
+                            .mirror(Mirror.builder().sourceName("origin").build())
+                            .replicas(3)
+                            .build());
+            ThreeBrokers.addStream(
+                    connection,
+                    StreamConfiguration.builder()
+                            .name("sourced")
+                            .addSource(Source.builder().sourceName("origin").build())
+                            .replicas(3)
+                            .build());
             Subscription elected = connection.subscribe("$JS.EVENT.ADVISORY.STREAM.LEADER_ELECTED.>");
             String before = jsm.getStreamInfo("mirror").getClusterInfo().getLeader();
             for (int i = 0; i < MESSAGES; i++) {
@@ -114,6 +120,7 @@ class ClusterStreamsTest {
                 // A publish may be refused while the leader changes.
                 await().pollDelay(Duration.ZERO)
                         .pollInSameThread()
+                        .atMost(ThreeBrokers.RETRY_TIMEOUT)
                         .ignoreExceptions()
                         .until(() -> js.publish("o", payload) != null);
                 if (i % MESSAGES_PER_LEADER == MESSAGES_PER_LEADER / 2) {
@@ -125,12 +132,13 @@ class ClusterStreamsTest {
             long stored = jsm.getStreamInfo("origin").getStreamState().getLastSequence();
             assertThat(before).startsWith("node-");
             assertThat(elected.nextMessage(PATIENCE)).isNotNull();
-            jsm.addStream(StreamConfiguration.builder().name("single").build());
+            ThreeBrokers.addStream(
+                    connection, StreamConfiguration.builder().name("single").build());
             assertThat(call(connection, "STREAM.LEADER.STEPDOWN.single")).contains("\"success\":true");
             assertThat(call(connection, "CONSUMER.LEADER.STEPDOWN.single.nobody"))
                     .contains("10014");
             assertThat(call(connection, "STREAM.LEADER.STEPDOWN.nobody")).contains("10059");
-            await().atMost(PATIENCE)
+            await().atMost(ThreeBrokers.RETRY_TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> jsm.getStreamInfo("mirror").getStreamState().getLastSequence() == stored
                             && jsm.getStreamInfo("sourced").getStreamState().getMsgCount() >= stored);
@@ -147,12 +155,14 @@ class ClusterStreamsTest {
     void aLeaderStepsDownForTheNodeThatIsPreferred() throws Exception {
         try (Connection connection = cluster.connect(1)) {
             JetStreamManagement jsm = connection.jetStreamManagement();
-            jsm.addStream(StreamConfiguration.builder().name("led").replicas(3).build());
+            ThreeBrokers.addStream(
+                    connection,
+                    StreamConfiguration.builder().name("led").replicas(3).build());
             String stepDown = "STREAM.LEADER.STEPDOWN.led";
             // Left to themselves, two of the three hand over to each other.
             // Followers are listed by the names that a supervisor gives, whatever these brokers call themselves.
             for (int heir : List.of(1, 2, 3, 2, 1)) {
-                await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+                await().atMost(ThreeBrokers.RETRY_TIMEOUT).ignoreExceptions().untilAsserted(() -> {
                     call(connection, stepDown, "{'placement':{'preferred':'memphis-" + (heir - 1) + "'}}");
                     assertThat(jsm.getStreamInfo("led").getClusterInfo().getLeader())
                             .isEqualTo("node-" + heir);
@@ -178,8 +188,9 @@ class ClusterStreamsTest {
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Connection> connections = List.of(one, two, three);
             for (int round = 0; round < TestRun.repetitions(3, 20); round++) {
-                one.jetStreamManagement()
-                        .addStream(StreamConfiguration.builder()
+                ThreeBrokers.addStream(
+                        one,
+                        StreamConfiguration.builder()
                                 .name("gone")
                                 .subjects("gone")
                                 .replicas(3)
@@ -194,7 +205,7 @@ class ClusterStreamsTest {
                     }));
                 }
                 try {
-                    await().atMost(PATIENCE).until(() -> answers.contains("stored"));
+                    await().atMost(ThreeBrokers.RETRY_TIMEOUT).until(() -> answers.contains("stored"));
                     assertThat(call(one, "STREAM.DELETE.gone")).contains("\"success\":true");
                 } finally {
                     deleted.set(true);

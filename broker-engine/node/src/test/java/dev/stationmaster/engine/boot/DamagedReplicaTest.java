@@ -142,17 +142,22 @@ class DamagedReplicaTest {
 
     /// Pulls at least once, and until `count` different messages have arrived.
     private static void receive(JetStreamSubscription pull, Set<Long> received, int count) {
-        await().atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInSameThread().until(() -> {
-            pull.pullExpiresIn(MESSAGES, 300);
-            Duration silence = Duration.ofMillis(400);
-            for (Message message = pull.nextMessage(silence); message != null; message = pull.nextMessage(silence)) {
-                long sequence = message.metaData().streamSequence();
-                assertThat(new String(message.getData(), ISO_8859_1)).isEqualTo(text(sequence));
-                received.add(sequence);
-                message.ack();
-            }
-            return received.size() >= count;
-        });
+        await().atMost(ThreeBrokers.RETRY_TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .until(() -> {
+                    pull.pullExpiresIn(MESSAGES, 300);
+                    Duration silence = Duration.ofMillis(400);
+                    for (Message message = pull.nextMessage(silence);
+                            message != null;
+                            message = pull.nextMessage(silence)) {
+                        long sequence = message.metaData().streamSequence();
+                        assertThat(new String(message.getData(), ISO_8859_1)).isEqualTo(text(sequence));
+                        received.add(sequence);
+                        message.ack();
+                    }
+                    return received.size() >= count;
+                });
     }
 
     private void awaitEqualReplicas(int damaged) {
@@ -182,7 +187,10 @@ class DamagedReplicaTest {
     }
 
     private static void eventually(ThrowingRunnable check) {
-        await().atMost(TIMEOUT).pollDelay(Duration.ZERO).ignoreExceptions().untilAsserted(check);
+        await().atMost(ThreeBrokers.RETRY_TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptions()
+                .untilAsserted(check);
     }
 
     private void flip(int node, int... sequences) throws IOException {

@@ -202,6 +202,8 @@ class DiskReplacementTest {
     }
 
     private static ConditionFactory eventually() {
-        return await().pollDelay(Duration.ZERO).atMost(Duration.ofMinutes(2)).ignoreExceptions();
+        return await().pollDelay(Duration.ZERO)
+                .atMost(ThreeBrokers.RETRY_TIMEOUT)
+                .ignoreExceptions();
     }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A node is away for longer than publishers wait for a leader, and nobody publishes meanwhile.
 @IntegrationTest
 class QuietNodeTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PATIENCE = ThreeBrokers.RETRY_TIMEOUT;
     private static final int ROUNDS = TestRun.repetitions(1, 20);
     private static final int PUBLISHES = TestRun.repetitions(100, 300);
     private static final int AT_ONCE = 10;
@@ -67,14 +67,13 @@ class QuietNodeTest {
 
     private static void makeStreams(ThreeBrokers cluster) throws Exception {
         try (Connection connection = cluster.connect(1)) {
-            JetStreamManagement jsm = connection.jetStreamManagement();
             for (String stream : STREAMS) {
                 StreamConfiguration config = StreamConfiguration.builder()
                         .name(stream)
                         .subjects(stream)
                         .replicas(REPLICAS.get(stream))
                         .build();
-                await().atMost(PATIENCE).ignoreExceptions().until(() -> jsm.addStream(config) != null);
+                ThreeBrokers.addStream(connection, config);
             }
         }
     }
@@ -83,7 +82,7 @@ class QuietNodeTest {
             throws Exception {
         for (int node = 1; node <= 3; node++) {
             try (Connection connection = cluster.connect(node)) {
-                JetStreamManagement jsm = connection.jetStreamManagement();
+                JetStreamManagement jsm = connection.jetStreamManagement(ThreeBrokers.RETRIED);
                 for (String stream : STREAMS) {
                     await("stream " + stream + " through node " + node)
                             .atMost(PATIENCE)

@@ -244,6 +244,8 @@ class ScalingTest {
     }
 
     private static ConditionFactory eventually() {
-        return await().pollDelay(Duration.ZERO).atMost(Duration.ofMinutes(2)).ignoreExceptions();
+        return await().pollDelay(Duration.ZERO)
+                .atMost(ThreeBrokers.RETRY_TIMEOUT)
+                .ignoreExceptions();
     }
 }

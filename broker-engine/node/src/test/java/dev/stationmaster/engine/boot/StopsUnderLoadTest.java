@@ -8,7 +8,6 @@ import dev.stationmaster.testing.TestRun;
 import io.nats.client.Connection;
 import io.nats.client.JetStream;
 import io.nats.client.JetStreamManagement;
-import io.nats.client.JetStreamOptions;
 import io.nats.client.api.StreamConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,8 +29,6 @@ class StopsUnderLoadTest {
     private static final int STOPS = TestRun.repetitions(3, 60);
     private static final int NODES = 3;
     private static final Duration PATIENCE = Duration.ofMinutes(4);
-    private static final JetStreamOptions PATIENT =
-            JetStreamOptions.builder().requestTimeout(PATIENCE).build();
 
     @TempDir
     Path base;
@@ -43,9 +40,9 @@ class StopsUnderLoadTest {
         List<Duration> stops = new ArrayList<>();
         try (ThreeBrokers cluster = ThreeBrokers.start(base)) {
             try (Connection connection = cluster.connect(1)) {
-                connection
-                        .jetStreamManagement(PATIENT)
-                        .addStream(StreamConfiguration.builder()
+                ThreeBrokers.addStream(
+                        connection,
+                        StreamConfiguration.builder()
                                 .name("load")
                                 .subjects("load")
                                 .replicas(NODES)
@@ -56,10 +53,7 @@ class StopsUnderLoadTest {
                 cluster.startAll();
             }
             try (Connection connection = cluster.connect(1)) {
-                // A request is dropped if its group has no leader for some seconds, so it must be retried.
-                JetStreamManagement management = connection.jetStreamManagement(JetStreamOptions.builder()
-                        .requestTimeout(Duration.ofSeconds(10))
-                        .build());
+                JetStreamManagement management = connection.jetStreamManagement(ThreeBrokers.RETRIED);
                 await().atMost(PATIENCE)
                         .ignoreExceptions()
                         .untilAsserted(() -> assertThat(stored(management)).isGreaterThanOrEqualTo(acknowledged.get()));

@@ -83,7 +83,7 @@ class StreamMovesTest {
     private static void eventually(ThrowingRunnable check) {
         await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(30))
-                .atMost(TIMEOUT)
+                .atMost(ThreeBrokers.RETRY_TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(check);
     }
@@ -140,7 +140,7 @@ class StreamMovesTest {
         PublishOptions options = PublishOptions.builder().messageId(id).build();
         return await().pollDelay(Duration.ZERO)
                 .pollInSameThread()
-                .atMost(TIMEOUT)
+                .atMost(ThreeBrokers.RETRY_TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> js.publish(subject, payload, options).getSeqno(), _ -> true);
     }

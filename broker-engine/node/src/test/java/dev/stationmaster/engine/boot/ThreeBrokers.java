@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.TestTimeouts;
@@ -12,8 +13,10 @@ import dev.stationmaster.engine.contract.ScaleRequest;
 import dev.stationmaster.engine.storage.FileTrees;
 import dev.stationmaster.testing.TestPorts;
 import io.nats.client.Connection;
+import io.nats.client.JetStreamOptions;
 import io.nats.client.Nats;
 import io.nats.client.Options;
+import io.nats.client.api.StreamConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +32,14 @@ import java.util.function.Consumer;
 
 /// A cluster of three nodes in this process, without metadata, for tests with unmodified clients.
 final class ThreeBrokers implements AutoCloseable {
+    /// For a retry loop. A request is dropped while its group has no leader, and then takes the connection's timeout of
+    /// one minute.
+    static final Duration RETRY_TIMEOUT = Duration.ofMinutes(3);
+
+    /// For requests that are retried and are likely to be dropped.
+    static final JetStreamOptions RETRIED =
+            JetStreamOptions.builder().requestTimeout(Duration.ofSeconds(10)).build();
+
     /// Accepts every client, as the user that it names.
     private static final String INTERNAL_USER = "internal";
     private static final Authenticator ANY_USER = new Authenticator() {
@@ -168,6 +179,15 @@ final class ThreeBrokers implements AutoCloseable {
     void changeRaftPorts() {
         members.replaceAll(old -> new NodeConfig.Member(
                 old.node(), old.diskId(), old.host(), old.clientPort(), TestPorts.next(), old.linkPort()));
+    }
+
+    /// Retries, because a slow node accepts clients before the cluster has leaders.
+    static void addStream(Connection connection, StreamConfiguration config) {
+        await("stream " + config.getName())
+                .pollDelay(Duration.ZERO)
+                .atMost(RETRY_TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> connection.jetStreamManagement().addStream(config) != null);
     }
 
     Connection connectAsRoot(int node) throws Exception {

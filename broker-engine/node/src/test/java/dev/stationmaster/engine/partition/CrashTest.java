@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.ChildJvm;
 import dev.stationmaster.engine.group.GroupMachine;
@@ -17,6 +18,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +84,7 @@ class CrashTest {
         AtomicReference<RecordingSide> side = new AtomicReference<>();
         try (TestCluster cluster = new TestCluster(directory, 1)) {
             cluster.start(1, sideFactory(side));
-            cluster.awaitLeader(GROUP);
+            createStream(cluster);
             propose(
                     cluster,
                     new PartitionCommand.Append(STREAM, "c", new byte[0], "end".getBytes(StandardCharsets.UTF_8)));
@@ -109,6 +111,15 @@ class CrashTest {
             }
             return recording;
         });
+    }
+
+    /// Changes nothing if the stream exists. It is retried, because a proposal can time out while the log is replayed.
+    private static void createStream(TestCluster cluster) {
+        PartitionCommand create = new PartitionCommand.CreateStream(STREAM, StreamConfig.of("crash", List.of("c")));
+        await().pollDelay(Duration.ZERO)
+                .atMost(Duration.ofMinutes(3))
+                .ignoreException(IllegalStateException.class)
+                .untilAsserted(() -> propose(cluster, create));
     }
 
     private static void propose(TestCluster cluster, PartitionCommand command) throws InterruptedException {
@@ -151,8 +162,7 @@ class CrashTest {
             TestCluster cluster = new TestCluster(Path.of(arguments[0]), 1);
             cluster.start(1, DataMachine.factory(RecordingSide.Deaf::new));
             Thread.ofPlatform().daemon().start(Child::endWithParent);
-            cluster.awaitLeader(GROUP);
-            propose(cluster, new PartitionCommand.CreateStream(STREAM, StreamConfig.of("crash", List.of("c"))));
+            createStream(cluster);
             Semaphore window = new Semaphore(500);
             for (int i = 0; ; i++) {
                 window.acquire();
