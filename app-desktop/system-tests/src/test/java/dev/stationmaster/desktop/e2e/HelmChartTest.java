@@ -29,6 +29,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 @StartsProcesses
 class HelmChartTest {
     private static final Path CHART = Checkout.path("installers/helm/stationmaster");
+    private static final String TEMPLATE = "helm template stationmaster installers/helm/stationmaster ";
     private static final String NO_SECRETS = "existingSecret=a,tls.existingSecret=b";
 
     @Test
@@ -85,6 +86,56 @@ class HelmChartTest {
                 .contains("kind: ServiceMonitor", "alert: StationmasterNodeDown")
                 .doesNotContain("kind: Secret")
                 .isEqualTo(helm(arguments).out());
+    }
+
+    @LongRunOnly
+    @Test
+    void aSecondRenderingCannotReplaceTheSecrets(@TempDir Path root) throws Exception {
+        assumeTrue(ControlPlane.isInstalled(), "needs .ci/install-tools kubernetes");
+        try (ControlPlane api = new ControlPlane(root)) {
+            api.start();
+            api.run(TEMPLATE + "| kubectl apply -f -");
+            List<JsonNode> first = secrets(api);
+            assertThat(first).hasSize(4);
+            assertRenderingIsRefused(api);
+
+            String manual = ManualPage.codeBlock("kubernetes.md", "--dry-run=server");
+            api.run(manual);
+            assertThat(secrets(api)).isEqualTo(first);
+            JsonNode stored = api.get("secrets/stationmaster-tls").get("data");
+            api.run(manual.replace("--dry-run=server", "--dry-run=server --set tls.renewal=1"));
+            JsonNode renewed = api.get("secrets/stationmaster-tls").get("data");
+            assertThat(renewed.get("node-1.pem")).isNotEqualTo(stored.get("node-1.pem"));
+            assertThat(renewed.get("ca.pem")).isEqualTo(stored.get("ca.pem"));
+
+            // The Secrets of release 0.4.0 have the default type.
+            api.run("kubectl delete secrets --all\n" + TEMPLATE + "| grep -v '^type: ' | kubectl apply -f -");
+            List<JsonNode> released = secrets(api);
+            assertRenderingIsRefused(api);
+            api.run(manual);
+            assertThat(secrets(api)).isEqualTo(released);
+
+            api.run("kubectl delete secrets --all\n" + manual);
+            assertThat(secrets(api)).hasSize(4);
+        }
+    }
+
+    private static void assertRenderingIsRefused(ControlPlane api) {
+        List<JsonNode> before = secrets(api);
+        for (String apply : List.of("apply", "apply --server-side --force-conflicts")) {
+            Product.Result result = api.attempt(TEMPLATE + "| kubectl " + apply + " -f -");
+
+            assertThat(secrets(api)).isEqualTo(before);
+            assertThat(result.err()).contains("stationmaster-secrets", "field is immutable");
+        }
+    }
+
+    private static List<JsonNode> secrets(ControlPlane api) {
+        return api.get("secrets")
+                .get("items")
+                .valueStream()
+                .map(secret -> secret.get("data"))
+                .toList();
     }
 
     /// Kubernetes refuses to change a Secret's type, and so to apply the second rendering.
