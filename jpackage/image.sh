@@ -43,7 +43,15 @@ build_jars() {
   if command -v zip >/dev/null; then
     zip -qd "$work/app/org.apache.ratis.ratis-thirdparty-misc.jar" 'META-INF/native/*tcnative*'
   fi
+  unseal "$work/app/org.tukaani.xz.jar"
   [ "$system" != macos ] || sign_inside_jars
+}
+
+# JDK 25 does not start if its AOT cache has a class of a sealed JAR, and that JAR is no longer at the path of the
+# training run. That is so on every machine but the one that built the package.
+unseal() {
+  echo 'Sealed: false' >"$work/unsealed.mf"
+  "$JAVA_HOME/bin/jar" --update --file "$1" --manifest "$work/unsealed.mf" 2>"$work/unseal.log" || fail "$(cat "$work/unseal.log")"
 }
 
 # Unpacks the JAR $1 into the folder $2, without what compilers need and the extensions that nothing here loads.
