@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.boot;
 
+import static dev.stationmaster.engine.boot.ThreeBrokers.RETRY_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,7 +17,6 @@ import io.nats.client.api.PublishAck;
 import io.nats.client.api.StreamConfiguration;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// A node is away for longer than publishers wait for a leader, and nobody publishes meanwhile.
 @IntegrationTest
 class QuietNodeTest {
-    private static final Duration PATIENCE = ThreeBrokers.RETRY_TIMEOUT;
     private static final int ROUNDS = TestRun.repetitions(1, 20);
     private static final int PUBLISHES = TestRun.repetitions(100, 300);
     private static final int AT_ONCE = 10;
@@ -85,7 +84,7 @@ class QuietNodeTest {
                 JetStreamManagement jsm = connection.jetStreamManagement(ThreeBrokers.RETRIED);
                 for (String stream : STREAMS) {
                     await("stream " + stream + " through node " + node)
-                            .atMost(PATIENCE)
+                            .atMost(RETRY_TIMEOUT)
                             .ignoreExceptions()
                             .until(() -> jsm.getStreamInfo(stream) != null);
                 }
@@ -114,7 +113,9 @@ class QuietNodeTest {
 
     /// Nobody promises that a publish is taken while a leader is elected, and on a slow machine that may be now.
     private static PublishAck again(JetStream js, String stream, byte[] message) {
-        return await().atMost(PATIENCE).ignoreExceptions().until(() -> js.publish(stream, message), Objects::nonNull);
+        return await().atMost(RETRY_TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> js.publish(stream, message), Objects::nonNull);
     }
 
     private static byte[] bytes(String text) {
@@ -149,7 +150,7 @@ class QuietNodeTest {
                                 .build());
         Map<Long, String> texts = new HashMap<>();
         while (texts.size() < count) {
-            Message message = subscription.nextMessage(PATIENCE);
+            Message message = subscription.nextMessage(RETRY_TIMEOUT);
             assertThat(message).as("message %d of %s", texts.size() + 1, stream).isNotNull();
             texts.put(message.metaData().streamSequence(), new String(message.getData(), StandardCharsets.UTF_8));
         }
