@@ -149,7 +149,8 @@ final class JavaCommand {
                 isTraining() ? List.of() : OperatingSystem.current().ownSession());
         command.add(javaProgram().toString());
         command.addAll(List.of(
-                // The JVM's own warnings would go to stdout, which is for the ready line.
+                // The JVM's own warnings and fatal errors would go to stdout, which is for the ready line.
+                "-XX:+DisplayVMOutputToStderr",
                 "-Xlog:disable",
                 "-Xlog:all=warning,aot*=off:stderr",
                 "-XX:+UseSerialGC",

@@ -43,6 +43,21 @@ class ChildTest {
         assertThat(child.ready().get().path("data").asString()).isEqualTo("für");
     }
 
+    /// Only stderr reaches the supervisor's log, and the first line of a child's stdout is read as its ready line.
+    @Test
+    void aJvmThatCannotStartReportsTheCauseOnStderr() throws Exception {
+        List<String> command = JavaCommand.supervisor(
+                Installation.ofThisProcess().classPath(), FakeGatewayMain.class.getName(), "-Xms128m");
+        Path errors = directory.resolve("errors.log");
+
+        Process process =
+                JavaCommand.builder(command).redirectError(errors.toFile()).start();
+
+        assertThat(process.getInputStream()).isEmpty();
+        assertThat(process.waitFor()).isEqualTo(1);
+        assertThat(errors).content().contains("Initial heap size");
+    }
+
     private Child ready() throws Exception {
         List<String> command = JavaCommand.gateway(
                 Installation.ofThisProcess().classPath(), FakeGatewayMain.class.getName(), List.of());
