@@ -583,6 +583,12 @@ public final class FakeBrokers implements Brokers {
             if (stream == null) {
                 throw new BrokerException(Kind.NO_RESPONDERS, "nats: no responders available for request");
             }
+            if (subject.contains(".SNAPSHOT.")) {
+                // The archive is empty: its first chunk is the end marker.
+                String inbox = body.path("deliver_subject").asString();
+                groupMembers.get(inbox).accept(new Delivery(inbox, "", List.of(), new byte[0]));
+                return Map.of("config", Map.of("name", name), "state", Map.of("last_seq", stream.last));
+            }
             if (subject.contains(".INFO.")) {
                 if (user.equals("app")) {
                     throw new BrokerException(Kind.PERMISSION, "Permissions Violation for Publish to " + subject);
