@@ -140,6 +140,26 @@ class MqttStationChangesTest extends MqttClusterSupport {
     }
 
     @Test
+    void aSlowSubscriberGetsNoRetainedMessageOfAStationThatWasDeletedMeanwhile() throws Exception {
+        cluster.createStation("pilot", 1);
+        MqttTestClient publisher = connect(v5(""));
+        for (String name : List.of("first", "second", "third")) {
+            publisher.publish(message("pilot/" + name, name, 1).retained(true));
+        }
+        MqttTestClient slow = connect(v5("").properties(MqttTestClient.numbers(PropertyIds.RECEIVE_MAXIMUM, 1)));
+        slow.subscribe("pilot/#", 1);
+        MqttTestClient.Received first = slow.receive();
+
+        deleteStation("pilot");
+        RecordTable table = cluster.services(1).table(RetainedMessages.TABLE);
+        eventually().until(() -> table.get("pilot/third").join().isEmpty());
+        publisher.publish("pilot/end", "end");
+        slow.acknowledge(first);
+
+        assertThat(slow.take(1)).containsExactly("end");
+    }
+
+    @Test
     void theNameOfAQueueHasNoEffectOnTopics() throws Exception {
         MqttTestClient early = connect(v5(""));
         early.subscribe("sensors/+/temp", 1);

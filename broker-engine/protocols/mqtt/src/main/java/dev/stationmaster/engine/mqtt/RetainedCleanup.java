@@ -8,6 +8,7 @@ import dev.stationmaster.engine.stationclient.TopicAddress;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +26,27 @@ final class RetainedCleanup {
     private final Map<Long, String> seen = new ConcurrentHashMap<>();
 
     private final Set<Long> inProgress = ConcurrentHashMap.newKeySet();
+
+    private volatile Mark latest = new Mark(0);
+
+    /// A point in the sequence of completed cleanups. Marks link forward only, so those that no reader needs are freed.
+    static final class Mark {
+        private final long stationId;
+        private volatile @Nullable Mark next;
+
+        private Mark(long stationId) {
+            this.stationId = stationId;
+        }
+
+        private boolean isFollowedBy(long cleanedStationId) {
+            for (Mark later = next; later != null; later = later.next) {
+                if (later.stationId == cleanedStationId) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
 
     RetainedCleanup(StationServices stations, RetainedMessages retained) {
         this.retained = retained;
@@ -51,10 +73,24 @@ final class RetainedCleanup {
         }
     }
 
-    /// Whether the message's record is about to be deleted.
-    boolean isDeleted(MessagePosition position) {
-        return position.station().equals(seen.get(position.stationId()))
+    /// Call before reading records, for [#isDeleted].
+    Mark mark() {
+        return latest;
+    }
+
+    /// Whether the message's record is about to be deleted, or has been deleted since it was read.
+    boolean isDeleted(MessagePosition position, Mark beforeRead) {
+        boolean isPending = position.station().equals(seen.get(position.stationId()))
                 && isGone(position.stationId(), position.station());
+        return isPending || beforeRead.isFollowedBy(position.stationId());
+    }
+
+    /// In this order, [#isDeleted] always finds the station in one of the two places.
+    private synchronized void onCompleted(long stationId) {
+        Mark completed = new Mark(stationId);
+        latest.next = completed;
+        latest = completed;
+        seen.remove(stationId);
     }
 
     private boolean isGone(long stationId, String name) {
@@ -67,7 +103,7 @@ final class RetainedCleanup {
             if (isGone(id, name) && inProgress.add(id)) {
                 BlockingCalls.run(() -> retained.deleteOf(id, name)).whenComplete((_, failure) -> {
                     if (failure == null) {
-                        seen.remove(id);
+                        onCompleted(id);
                     } else {
                         String reason = StationException.of(failure).getMessage();
                         LOG.debug("Failed to delete the retained messages of {}; will retry: {}", name, reason);

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -66,6 +67,9 @@ final class RetainedReplay {
         CompletableFuture<?> read = CompletableFuture.completedFuture(null);
         boolean isReading;
         boolean isLastPage;
+
+        /// Taken before `page` was read; null before the first read.
+        RetainedCleanup.@Nullable Mark cleanups;
 
         /// The last revision that was sent or skipped, also by an earlier connection.
         long sent;
@@ -203,7 +207,10 @@ final class RetainedReplay {
             return;
         }
         List<Pass> readers = readersWith(pass);
-        readers.forEach(reader -> reader.isReading = true);
+        for (Pass reader : readers) {
+            reader.isReading = true;
+            reader.cleanups = scope.services().cleanup().mark();
+        }
         TopicFilter filter = readers.stream()
                 .map(reader -> reader.subscription.filter())
                 .reduce(TopicFilter::widenedTo)
@@ -287,7 +294,7 @@ final class RetainedReplay {
         boolean isSkipped = !pass.subscription.filter().matches(message.topic())
                 || !client.topics().mayRead(station, message.topic())
                 || !client.topics().mayRead(at.station(), message.topic())
-                || scope.services().cleanup().isDeleted(at)
+                || scope.services().cleanup().isDeleted(at, Objects.requireNonNull(pass.cleanups))
                 || client.station(at.station()).filter(Station::isAckBased).isPresent()
                 || (message.expiresAtMillis() != 0 && message.expiresAtMillis() <= System.currentTimeMillis())
                 || !isDue(pass, stored.revision(), record);
