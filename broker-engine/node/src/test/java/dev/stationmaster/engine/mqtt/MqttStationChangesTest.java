@@ -146,17 +146,30 @@ class MqttStationChangesTest extends MqttClusterSupport {
         for (String name : List.of("first", "second", "third")) {
             publisher.publish(message("pilot/" + name, name, 1).retained(true));
         }
+        RecordTable table = cluster.services(1).table(RetainedMessages.TABLE);
+        restoreWithIdOf(table, "pilot/first", "pilot/restored");
         MqttTestClient slow = connect(v5("").properties(MqttTestClient.numbers(PropertyIds.RECEIVE_MAXIMUM, 1)));
         slow.subscribe("pilot/#", 1);
         MqttTestClient.Received first = slow.receive();
 
         deleteStation("pilot");
-        RecordTable table = cluster.services(1).table(RetainedMessages.TABLE);
         eventually().until(() -> table.get("pilot/third").join().isEmpty());
         publisher.publish("pilot/end", "end");
         slow.acknowledge(first);
 
-        assertThat(slow.take(1)).containsExactly("end");
+        assertThat(slow.take(2)).containsExactly("pilot/restored", "end");
+    }
+
+    /// A restored record keeps its old station ID, which can now be that of another station.
+    private static void restoreWithIdOf(RecordTable table, String existingTopic, String topic) {
+        long stationId = RetainedMessages.Retained.parse(
+                        table.get(existingTopic).join().orElseThrow())
+                .position()
+                .stationId();
+        var message = new ApplicationMessage(topic, 1, true, MessageProperties.NONE, 0, MqttTestClient.bytes(topic));
+        new RetainedMessages(table, 10)
+                .update(message, new MessagePosition(stationId, "former", 1, 1))
+                .join();
     }
 
     @Test

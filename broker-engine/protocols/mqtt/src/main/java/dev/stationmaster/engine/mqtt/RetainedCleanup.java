@@ -27,20 +27,23 @@ final class RetainedCleanup {
 
     private final Set<Long> inProgress = ConcurrentHashMap.newKeySet();
 
-    private volatile Mark latest = new Mark(0);
+    private volatile Mark latest = new Mark(0, "");
 
     /// A point in the sequence of completed cleanups. Marks link forward only, so those that no reader needs are freed.
     static final class Mark {
         private final long stationId;
+        private final String station;
         private volatile @Nullable Mark next;
 
-        private Mark(long stationId) {
+        private Mark(long stationId, String station) {
             this.stationId = stationId;
+            this.station = station;
         }
 
-        private boolean isFollowedBy(long cleanedStationId) {
+        /// Compares the name too, because a restored record can have the ID of another station.
+        private boolean isFollowedByCleanupOf(MessagePosition position) {
             for (Mark later = next; later != null; later = later.next) {
-                if (later.stationId == cleanedStationId) {
+                if (position.isIn(later.stationId, later.station)) {
                     return true;
                 }
             }
@@ -82,12 +85,12 @@ final class RetainedCleanup {
     boolean isDeleted(MessagePosition position, Mark beforeRead) {
         boolean isPending = position.station().equals(seen.get(position.stationId()))
                 && isGone(position.stationId(), position.station());
-        return isPending || beforeRead.isFollowedBy(position.stationId());
+        return isPending || beforeRead.isFollowedByCleanupOf(position);
     }
 
     /// In this order, [#isDeleted] always finds the station in one of the two places.
-    private synchronized void onCompleted(long stationId) {
-        Mark completed = new Mark(stationId);
+    private synchronized void onCompleted(long stationId, String name) {
+        Mark completed = new Mark(stationId, name);
         latest.next = completed;
         latest = completed;
         seen.remove(stationId);
@@ -103,7 +106,7 @@ final class RetainedCleanup {
             if (isGone(id, name) && inProgress.add(id)) {
                 BlockingCalls.run(() -> retained.deleteOf(id, name)).whenComplete((_, failure) -> {
                     if (failure == null) {
-                        onCompleted(id);
+                        onCompleted(id, name);
                     } else {
                         String reason = StationException.of(failure).getMessage();
                         LOG.debug("Failed to delete the retained messages of {}; will retry: {}", name, reason);
