@@ -48,6 +48,19 @@ function database(signal) {
   }
 }
 
+/// The gateway refuses requests that need the database until it has noticed that the database responds again.
+async function resumeDatabase() {
+  database("SIGCONT");
+  for (const end = Date.now() + 60000; ; await new Promise((done) => setTimeout(done, 200))) {
+    try {
+      return await manage("GET", "/api/console/deadletters");
+    } catch (error) {
+      if (!/SM-METADATA-UNAVAILABLE/.test(error.message) || Date.now() > end) throw error;
+      login = undefined;
+    }
+  }
+}
+
 /// Stops all nodes and starts them again, while their database comes seconds later than they do.
 async function restart(all) {
   await node("stop", ...all);
@@ -57,7 +70,7 @@ async function restart(all) {
     await node("start", ...all);
   } finally {
     clearTimeout(later);
-    database("SIGCONT");
+    await resumeDatabase();
   }
 }
 
@@ -70,7 +83,7 @@ const events = () => {
   return [
     { name: "calm", act: () => {} },
     { name: "database stopped", act: () => database("SIGSTOP") },
-    { name: "database back", act: () => database("SIGCONT"), undo: true },
+    { name: "database back", act: resumeDatabase, undo: true },
     { name: "killed", act: (wanted) => node("kill", (victim = mostly(wanted))) },
     { name: "back", act: () => node("start", victim), undo: true },
     { name: "minority", act: () => node("kill", 2, 3) },
