@@ -176,7 +176,7 @@ class ClientFlowsTest {
         return ("message " + number).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static boolean has(String... command) {
+    static boolean has(String... command) {
         try {
             return Product.run(Duration.ofSeconds(20), List.of(command)).exit() == 0;
         } catch (java.io.UncheckedIOException absent) {

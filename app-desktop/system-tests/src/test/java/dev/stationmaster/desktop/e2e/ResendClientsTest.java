@@ -129,6 +129,7 @@ class ResendClientsTest {
                         python.toString(), TESTS.resolve("clients/take.py").toString(), "" + port);
             }
             case "go" -> {
+                assumeTrue(ClientFlowsTest.has("go", "version"), "Go is not installed");
                 assumeTrue(
                         Files.isDirectory(Path.of("/usr/share/gocode/src/github.com/nats-io/nats.go")),
                         "the Debian package golang-github-nats-io-go-nats-dev is not installed");
