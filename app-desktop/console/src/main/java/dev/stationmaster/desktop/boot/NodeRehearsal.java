@@ -56,7 +56,7 @@ public final class NodeRehearsal {
             throws IOException, InterruptedException, JetStreamApiException {
         for (int attempt = 1; ; attempt++) {
             try {
-                run(connection, "rehearsal" + attempt);
+                run(connection, "training" + attempt);
                 return;
             } catch (IOException | JetStreamApiException failure) {
                 if (attempt == ATTEMPTS) {

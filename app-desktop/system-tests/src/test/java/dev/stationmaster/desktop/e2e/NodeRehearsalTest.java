@@ -27,7 +27,7 @@ class NodeRehearsalTest {
                     JetStreamOptions.builder().requestTimeout(TIMEOUT).build());
             streams.addStream(StreamConfiguration.builder()
                     .name("takes-first-subject")
-                    .subjects("rehearsal1")
+                    .subjects("training1")
                     .build());
             try {
                 Product.Result result = Product.run(
