@@ -1,6 +1,8 @@
 package dev.stationmaster.desktop.cluster;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -40,8 +42,7 @@ final class SessionPriority {
         long start = System.nanoTime();
         while (process.isAlive() && Files.isWritable(file) && System.nanoTime() - start < timeout.toNanos()) {
             try {
-                if (ProcessSession.isLeader(process.pid())) {
-                    Files.writeString(file, niceValue, StandardOpenOption.WRITE);
+                if (ProcessSession.isLeader(process.pid()) && tryWrite(file, niceValue)) {
                     return true;
                 }
             } catch (IOException refused) {
@@ -50,5 +51,13 @@ final class SessionPriority {
             LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
         }
         return false;
+    }
+
+    /// The kernel's rate limit answers `EAGAIN`. A channel reports that as no bytes written, on which
+    /// [Files#writeString] throws an unchecked exception.
+    private static boolean tryWrite(Path file, String text) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            return channel.write(StandardCharsets.US_ASCII.encode(text)) > 0;
+        }
     }
 }

@@ -121,7 +121,7 @@ class BackgroundTrainingTest {
     }
 
     /// At the lowest priority, a training times out while other tests use all cores. Only root may call `renice`
-    /// for this; the session's priority needs no privilege.
+    /// for this; the session's priority needs no privilege, but its changes are rate-limited.
     private static void raisePriority(ProcessHandle training) {
         await().until(() -> !training.isAlive() || training.children().findAny().isPresent());
         Product.run(
@@ -129,7 +129,8 @@ class BackgroundTrainingTest {
                 List.of(
                         "sh",
                         "-c",
-                        "echo 0 >/proc/$0/autogroup; renice --priority 0 --pgrp $0",
+                        "while [ -w /proc/$0/autogroup ] && ! echo 0 >/proc/$0/autogroup; do sleep 0.1; done;"
+                                + " renice --priority 0 --pgrp $0",
                         Long.toString(training.pid())));
     }
 
