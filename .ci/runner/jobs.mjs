@@ -73,7 +73,7 @@ export function planJobs(run) {
     ...training,
     lintJob(run, "analysis", ["nullaway"]),
     ...tests,
-    lintJob(run, "lint", ["errorprone", "eslint", "shellcheck", "ruff", "tsc"]),
+    lintJob(run, "lint", ["errorprone", "eslint", "shellcheck", "ruff", "gofmt", "tsc"]),
     shellJob("format", 'find_maven && "$maven" -B -ntp -T1 spotless:check'),
     shellJob("runner", "node --test .ci/runner/runner.test.mjs"),
   ];
