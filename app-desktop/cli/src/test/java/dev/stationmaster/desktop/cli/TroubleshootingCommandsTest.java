@@ -32,6 +32,8 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /// `logs`, `doctor` and `diagnostics` on the files of a stopped cluster.
@@ -121,6 +123,22 @@ class TroubleshootingCommandsTest {
     }
 
     @Test
+    void theRemedyForAFailedStartKeepsItsRestrictions() throws IOException {
+        write("network.json", "{\"host\": \"0.0.0.0\", \"allowedOrigins\": [\"https://shop.example\"]}");
+        assertThat(run("doctor", "nodes").out()).contains("up --detach --ports auto --data");
+
+        write(
+                "run/last-start.json",
+                CommandLineMain.JSON.writeValueAsString(
+                        new LastStart("127.0.0.1", true, "", List.of(), "SM-PORT-TAKEN", "Port 9000 is in use")));
+        assertThat(run("doctor", "nodes").out())
+                .contains("--ports auto --host 127.0.0.1 --allow-origin none --data", "--postgres");
+
+        write("network.json", "{}");
+        assertThat(run("doctor", "nodes").out()).contains("up --detach --ports auto --data");
+    }
+
+    @Test
     @DisabledOnOs(OS.WINDOWS)
     void fixMakesSecretsPrivate() throws IOException {
         write("secrets.json", "{}");
@@ -131,6 +149,18 @@ class TroubleshootingCommandsTest {
 
         assertThat(Files.getPosixFilePermissions(data.resolve("secrets.json")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"postgres", "postgres-before-move", "postgres-17"})
+    @DisabledOnOs(OS.WINDOWS)
+    void fixMakesEveryCopyOfTheDatabasePrivate(String name) throws IOException {
+        Path database = Files.createDirectory(data.resolve(name));
+        Files.setPosixFilePermissions(database, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        assertThat(run("doctor", "permissions", "--fix").exit()).isZero();
+
+        assertThat(Files.getPosixFilePermissions(database)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 
     @Test

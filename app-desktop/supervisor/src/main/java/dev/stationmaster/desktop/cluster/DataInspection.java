@@ -61,14 +61,17 @@ public record DataInspection(DataDirectory data) {
 
     /// What only the owner may read.
     public List<Path> privatePaths() {
-        return Stream.concat(Stream.of(data.secretsFile(), data.run(), data.postgres()), keyFiles())
+        // A move and a major upgrade leave copies of the database.
+        Stream<Path> databases = entries(data.root(), "postgres(-before-move|-\\d+|-dump\\.zip)?");
+        Stream<Path> keys = entries(data.tls(), ".*key.*");
+        return Stream.concat(Stream.of(data.secretsFile(), data.run()), Stream.concat(databases, keys))
                 .filter(Files::exists)
                 .toList();
     }
 
-    private Stream<Path> keyFiles() {
-        String[] names = Objects.requireNonNullElse(data.tls().toFile().list(), new String[0]);
-        return Stream.of(names).filter(name -> name.contains("key")).sorted().map(data.tls()::resolve);
+    private static Stream<Path> entries(Path directory, String pattern) {
+        String[] names = Objects.requireNonNullElse(directory.toFile().list(), new String[0]);
+        return Stream.of(names).filter(name -> name.matches(pattern)).sorted().map(directory::resolve);
     }
 
     public Memory memory() {

@@ -76,6 +76,29 @@ public record LastStart(
         return arguments;
     }
 
+    /// The options that [#command] also needs after a failed start, which saved nothing: without them, the saved
+    /// address and origins would replace the defaults that the start asked for.
+    public List<String> unsavedDefaults(DataDirectory data) {
+        if (code.isEmpty()) {
+            return List.of();
+        }
+        SavedNetwork saved;
+        try {
+            saved = SavedNetwork.read(data);
+        } catch (ClusterException _) {
+            // The start itself reports a damaged file.
+            return List.of();
+        }
+        List<String> options = new ArrayList<>();
+        if (host.equals(ClusterOptions.LOOPBACK) && !saved.host().equals(host)) {
+            options.addAll(List.of("--host", host));
+        }
+        if (allowedOrigins.isEmpty() && !saved.allowedOrigins().isEmpty()) {
+            options.addAll(List.of("--allow-origin", "none"));
+        }
+        return options;
+    }
+
     private static Path file(DataDirectory data) {
         return data.run().resolve("last-start.json");
     }

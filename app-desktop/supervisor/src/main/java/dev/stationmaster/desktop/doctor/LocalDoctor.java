@@ -277,12 +277,14 @@ public final class LocalDoctor {
                             "Bring the disks back and start the cluster. If they are lost, see what a recovery would lose; add --yes to recover.",
                             List.of(List.of("recover"))));
         }
-        List<List<String>> start = List.of(lastStart.command());
+        List<List<String>> start = restart(lastStart.command());
         return lastStart.code().isEmpty() || lastStart.code().equals("SM-STOPPED")
                 ? Check.NODES.warning(NOT_RUNNING, Remedy.manual("Start the cluster.", start))
                 : Check.NODES.failed(
                         sentence("The last start failed: " + lastStart.message()),
-                        Remedy.manual("Fix the cause, then start the cluster again.", start));
+                        Remedy.manual(
+                                "Fix the cause, then start the cluster again. Add the other options of the failed start, such as --postgres or --tls.",
+                                start));
     }
 
     private Finding gateway(SupervisorStatus running) {
@@ -310,7 +312,9 @@ public final class LocalDoctor {
         return status.map(SupervisorStatus::supervisorPid).orElse(0L);
     }
 
-    private List<List<String>> restart(List<String> up) {
+    private List<List<String>> restart(List<String> command) {
+        List<String> up = Stream.concat(command.stream(), lastStart.unsavedDefaults(data).stream())
+                .toList();
         return status.isPresent() ? List.of(List.of("down"), up) : List.of(up);
     }
 
