@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.engine.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ final class ClusterProcess implements AutoCloseable {
         Path log = data.resolveSibling("up.log");
         ProcessBuilder builder = new ProcessBuilder(command).redirectError(log.toFile());
         builder.environment().put("STATIONMASTER_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1");
+        builder.environment().putAll(TestTimeouts.ENVIRONMENT);
         builder.environment().putAll(environment);
         Process supervisor = builder.start();
         String line = CompletableFuture.supplyAsync(
