@@ -10,6 +10,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -17,7 +19,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
-/// Orders the appends and votes of each replica across gRPC calls. Thread-safe.
+/// Orders the appends, snapshot notifications and votes of each replica across gRPC calls. Thread-safe.
 ///
 /// Ratis 3.3 validates an append under the replica's lock, but adds it to the log outside that lock. gRPC orders only
 /// the requests of one stream, and streams overlap after a reconnect or an election. Without this class:
@@ -25,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// - A resent entry is acknowledged while its first copy still waits for fsync.
 /// - A follower can acknowledge an entry and also vote for a candidate that lacks it.
 ///
-/// Heartbeats and pre-votes never wait here. This is a decorator and not a gRPC interceptor, because an interceptor
-/// does not learn when an append on a cancelled stream completes.
+/// Pre-votes never wait here, and heartbeats only for [ConfigurationTracking]. This is a decorator and not a gRPC
+/// interceptor, because an interceptor does not learn when an append on a cancelled stream completes.
 final class FollowerRequestOrder implements InvocationHandler {
     private static final Executor FSYNC_POLL = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS);
 
@@ -53,15 +55,19 @@ final class FollowerRequestOrder implements InvocationHandler {
         if (request instanceof RequestVoteRequestProto vote && !vote.getPreVote()) {
             return replica(division(vote.getServerRequest())).vote(vote);
         }
+        if (request instanceof InstallSnapshotRequestProto snapshot) {
+            RaftServer.Division division = division(snapshot.getServerRequest());
+            return replica(division).notifyOfSnapshot(division, snapshot);
+        }
         return ElectionGate.forward(server, method, arguments);
     }
 
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
-        if (request.getEntriesCount() == 0) {
-            return server.appendEntriesAsync(request);
-        }
         RaftServer.Division division = division(request.getServerRequest());
-        return replica(division).append(request).thenCompose(reply -> {
+        if (request.getEntriesCount() == 0) {
+            return replica(division).configuration.heartbeat(request);
+        }
+        return replica(division).append(division, request).thenCompose(reply -> {
             CompletableFuture<AppendEntriesReplyProto> result = new CompletableFuture<>();
             completeAfterFsync(division, request.getLeaderTerm(), reply, result);
             return result;
@@ -102,17 +108,23 @@ final class FollowerRequestOrder implements InvocationHandler {
     }
 
     private final class Replica {
+        private final ConfigurationTracking configuration = new ConfigurationTracking(server);
         private CompletableFuture<?> lastReply = CompletableFuture.completedFuture(null);
 
         /// Holds the lock until the entries are queued for writing, so several appends still share one fsync.
-        synchronized CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
-                throws IOException {
-            CompletableFuture<AppendEntriesReplyProto> reply = server.appendEntriesAsync(request);
+        synchronized CompletableFuture<AppendEntriesReplyProto> append(
+                RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
+            CompletableFuture<AppendEntriesReplyProto> reply = configuration.append(division, request);
             if (!lastReply.isDone()) {
                 reply = reply.thenCombine(lastReply, (own, _) -> own);
             }
             lastReply = reply;
             return reply;
+        }
+
+        synchronized InstallSnapshotReplyProto notifyOfSnapshot(
+                RaftServer.Division division, InstallSnapshotRequestProto request) throws IOException {
+            return configuration.notifyOfSnapshot(division, request);
         }
 
         synchronized RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {

@@ -165,7 +165,7 @@ final class FaultyGroup implements AutoCloseable {
         return leader;
     }
 
-    /// Stops the clients, and checks the history and that all replicas are equal.
+    /// Stops the clients, and checks the history and that all replicas and their configurations are equal.
     void verify() throws IOException {
         stopClients();
         network.setFaultPercent(0);
@@ -182,6 +182,14 @@ final class FaultyGroup implements AutoCloseable {
                                 == 1));
         assertThat(Set.copyOf(states).size()).as("different replicas").isEqualTo(1);
         history.assertLinearizable(states.getFirst().values());
+        awaitTrue(
+                "equal Raft configurations",
+                () -> nodes.stream().allMatch(FaultyNode::isRunning)
+                        && nodes.stream()
+                                        .map(FaultyNode::configurationIndex)
+                                        .distinct()
+                                        .count()
+                                == 1);
     }
 
     void awaitTrue(String what, BooleanSupplier condition) {

@@ -133,6 +133,10 @@ final class FaultyNode {
         return running.replica();
     }
 
+    long configurationIndex() {
+        return running.division().getRaftConf().getLogEntryIndex();
+    }
+
     GroupStateMachine machine() {
         return GroupStateMachine.of(running.division());
     }

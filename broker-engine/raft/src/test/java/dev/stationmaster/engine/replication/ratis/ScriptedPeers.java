@@ -2,12 +2,16 @@ package dev.stationmaster.engine.replication.ratis;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.replication.GroupId;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
@@ -59,26 +63,65 @@ final class ScriptedPeers implements AutoCloseable {
         return request.build();
     }
 
+    /// Makes one entry of the request a configuration of these nodes.
+    AppendEntriesRequestProto withConfiguration(AppendEntriesRequestProto request, int position, List<Integer> nodes) {
+        var result = request.toBuilder();
+        result.getEntriesBuilder(position).setConfigurationEntry(configuration(nodes));
+        return result.build();
+    }
+
+    /// Notifies of a snapshot as the leader of a term, whose latest configuration has this index and these nodes.
+    void notifyOfSnapshot(long term, long configurationIndex, List<Integer> nodes) {
+        var replied = new CompletableFuture<InstallSnapshotReplyProto>();
+        RaftServerProtocolServiceGrpc.newStub(channel)
+                .installSnapshot(completing(replied))
+                .onNext(InstallSnapshotRequestProto.newBuilder()
+                        .setServerRequest(header(LEADER))
+                        .setLeaderTerm(term)
+                        .setNotification(InstallSnapshotRequestProto.NotificationProto.newBuilder()
+                                .setFirstAvailableTermIndex(position(0)))
+                        .setLastRaftConfigurationLogEntryProto(LogEntryProto.newBuilder()
+                                .setIndex(configurationIndex)
+                                .setConfigurationEntry(configuration(nodes)))
+                        .build());
+        replied.orTimeout(2, TimeUnit.MINUTES).join();
+    }
+
+    private RaftConfigurationProto.Builder configuration(List<Integer> nodes) {
+        return RaftConfigurationProto.newBuilder()
+                .addAllPeers(nodes.stream()
+                        .map(node -> names.peer(node).getRaftPeerProto())
+                        .toList());
+    }
+
     /// Sends on a new stream, as a leader does after an error.
     CompletableFuture<AppendEntriesReplyProto.AppendResult> append(AppendEntriesRequestProto request) {
-        var result = new CompletableFuture<AppendEntriesReplyProto.AppendResult>();
+        return send(request).thenApply(AppendEntriesReplyProto::getResult);
+    }
+
+    CompletableFuture<AppendEntriesReplyProto> send(AppendEntriesRequestProto request) {
+        var result = new CompletableFuture<AppendEntriesReplyProto>();
         RaftServerProtocolServiceGrpc.newStub(channel)
-                .appendEntries(new StreamObserver<>() {
-                    @Override
-                    public void onNext(AppendEntriesReplyProto reply) {
-                        result.complete(reply.getResult());
-                    }
-
-                    @Override
-                    public void onError(Throwable failure) {
-                        result.completeExceptionally(failure);
-                    }
-
-                    @Override
-                    public void onCompleted() {}
-                })
+                .appendEntries(completing(result))
                 .onNext(request);
         return result.orTimeout(2, TimeUnit.MINUTES);
+    }
+
+    private static <T> StreamObserver<T> completing(CompletableFuture<T> result) {
+        return new StreamObserver<>() {
+            @Override
+            public void onNext(T reply) {
+                result.complete(reply);
+            }
+
+            @Override
+            public void onError(Throwable failure) {
+                result.completeExceptionally(failure);
+            }
+
+            @Override
+            public void onCompleted() {}
+        };
     }
 
     /// Whether node 1 votes, in the next term, for a candidate whose log ends at this index.
