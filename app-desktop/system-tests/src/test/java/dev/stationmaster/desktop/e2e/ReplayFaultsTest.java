@@ -8,6 +8,7 @@ import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import io.nats.client.JetStream;
 import java.io.BufferedWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -149,7 +150,8 @@ class ReplayFaultsTest {
             assertThat(broker.management().getLastMessage("large$1", "large$1.final"))
                     .satisfies(last -> assertThat(last.getSeq()).isEqualTo(lines))
                     .satisfies(last -> assertThat(last.getData()).isEqualTo(payload));
-            await().atMost(TIMEOUT).until(() -> {
+            // The walk fails if the gateway deletes a file meanwhile.
+            await().atMost(TIMEOUT).ignoreException(UncheckedIOException.class).until(() -> {
                 try (Stream<Path> left = Files.walk(cluster.data().resolve("gateway/uploads"))) {
                     // The preview's first line is swept later.
                     return left.filter(Files::isRegularFile).count() == 1;
