@@ -10,6 +10,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -57,18 +58,27 @@ final class ConfigurationTracking {
 
     InstallSnapshotReplyProto notifyOfSnapshot(RaftServer.Division division, InstallSnapshotRequestProto request)
             throws IOException {
-        long index = request.getLastRaftConfigurationLogEntryProto().getIndex();
-        boolean outdated =
-                request.getLeaderTerm() < division.getInfo().getCurrentTerm() || index < configurationIndex(division);
-        return server.installSnapshot(
-                outdated
-                        ? request.toBuilder()
-                                .clearLastRaftConfigurationLogEntryProto()
-                                .build()
-                        : request);
+        InstallSnapshotRequestProto.Builder result = request.toBuilder();
+        if (!request.hasLastRaftConfigurationLogEntryProto() || isOutdated(division, request)) {
+            result.clearLastRaftConfigurationLogEntryProto();
+        } else {
+            // Ratis omits the term, by which ConfigurationFile orders entries. A leader's configuration has its term.
+            result.getLastRaftConfigurationLogEntryProtoBuilder().setTerm(request.getLeaderTerm());
+        }
+        return server.installSnapshot(result.build());
     }
 
-    /// Answers an append whose entries are all in the log. As a heartbeat, it is validated and changes no entry.
+    /// A leader that is stepping down can send its successor's term.
+    private static boolean isOutdated(RaftServer.Division division, InstallSnapshotRequestProto request) {
+        long term = division.getInfo().getCurrentTerm();
+        RaftPeerId leader = division.getInfo().getLeaderId();
+        RaftPeerId sender = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
+        return request.getLeaderTerm() < term
+                || (request.getLeaderTerm() == term && leader != null && !leader.equals(sender))
+                || request.getLastRaftConfigurationLogEntryProto().getIndex() < configurationIndex(division);
+    }
+
+    /// Answers an append whose entries are all in the log. Ratis gets a heartbeat, which changes no entry.
     private CompletableFuture<AppendEntriesReplyProto> acknowledge(AppendEntriesRequestProto request, TermIndex last)
             throws IOException {
         AppendEntriesRequestProto heartbeat = request.toBuilder()
@@ -84,7 +94,7 @@ final class ConfigurationTracking {
         });
     }
 
-    /// Appends the discarded configurations again. The log has their entries by then, so nothing is truncated.
+    /// Appends the entries, then repeats the append from the first configuration that a truncation discarded.
     private CompletableFuture<AppendEntriesReplyProto> appendConfigurations(
             RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
         commits.writeLock().lock();
@@ -122,15 +132,16 @@ final class ConfigurationTracking {
         return request.toBuilder().setLeaderCommit(commit).build();
     }
 
+    /// Commits nothing: until the truncation is written, the flush index is that of the replaced entries.
     private static AppendEntriesRequestProto suffix(int position, AppendEntriesRequestProto request) {
-        if (position == 0) {
-            return request;
-        }
         List<LogEntryProto> entries = request.getEntriesList();
-        return request.toBuilder()
-                .setPreviousLog(TermIndex.valueOf(entries.get(position - 1)).toProto())
+        AppendEntriesRequestProto.Builder result = request.toBuilder()
+                .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
                 .clearEntries()
-                .addAllEntries(entries.subList(position, entries.size()))
-                .build();
+                .addAllEntries(entries.subList(position, entries.size()));
+        if (position > 0) {
+            result.setPreviousLog(TermIndex.valueOf(entries.get(position - 1)).toProto());
+        }
+        return result.build();
     }
 }

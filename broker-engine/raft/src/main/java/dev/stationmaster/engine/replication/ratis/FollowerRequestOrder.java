@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// - A resent entry is acknowledged while its first copy still waits for fsync.
 /// - A follower can acknowledge an entry and also vote for a candidate that lacks it.
 ///
-/// Pre-votes never wait here, and heartbeats only for [ConfigurationTracking]. This is a decorator and not a gRPC
-/// interceptor, because an interceptor does not learn when an append on a cancelled stream completes.
+/// Pre-votes never wait here. Heartbeats wait only while [ConfigurationTracking] appends a configuration. This is a
+/// decorator and not a gRPC interceptor, because an interceptor does not learn when an append on a cancelled stream
+/// completes.
 final class FollowerRequestOrder implements InvocationHandler {
     private static final Executor FSYNC_POLL = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS);
 

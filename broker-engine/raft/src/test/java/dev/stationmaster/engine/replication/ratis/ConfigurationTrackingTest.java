@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.replication.ratis;
 
+import static dev.stationmaster.engine.replication.ratis.ScriptedPeers.LEADER;
 import static org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult.NOT_LEADER;
 import static org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult.SUCCESS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,14 +106,24 @@ class ConfigurationTrackingTest {
     void onlyACurrentSnapshotNotificationSetsTheConfiguration() {
         append(peers.withConfiguration(peers.replacement(1), 0, TWO));
 
-        peers.notifyOfSnapshot(2, 0, THREE);
+        peers.notifyOfSnapshot(LEADER, 2, 0, THREE);
         assertThat(follower.voters().nodes())
-                .as("after an earlier configuration")
+                .as("with an earlier configuration")
                 .isEqualTo(TWO);
-        peers.notifyOfSnapshot(1, 5, THREE);
-        assertThat(follower.voters().nodes()).as("after a deposed leader's").isEqualTo(TWO);
-        peers.notifyOfSnapshot(2, 5, THREE);
+        peers.notifyOfSnapshot(LEADER, 1, 5, THREE);
+        assertThat(follower.voters().nodes()).as("with an earlier term").isEqualTo(TWO);
+        peers.notifyOfSnapshot(3, 2, 5, THREE);
+        assertThat(follower.voters().nodes()).as("from another node").isEqualTo(TWO);
+        peers.notifyOfSnapshot(LEADER, 2, 5, THREE);
         assertThat(follower.voters().nodes()).isEqualTo(THREE);
+    }
+
+    @Test
+    void aNotifiedConfigurationIsStoredWithTheTermOfItsLeader() {
+        peers.notifyOfSnapshot(LEADER, 2, 5, TWO);
+
+        assertThat(ConfigurationFile.decode(logs.membership(GroupId.META)).map(TermIndex::valueOf))
+                .contains(TermIndex.valueOf(2, 5));
     }
 
     private AppendEntriesReplyProto append(AppendEntriesRequestProto request) {

@@ -226,6 +226,7 @@ final class FaultyNode {
                 + (current == null
                         ? " is down"
                         : " " + current.division().getInfo().getCurrentRole() + " "
-                                + current.log().status() + " " + current.log().problem());
+                                + current.log().status() + " " + current.log().problem() + " "
+                                + current.division().getRaftConf());
     }
 }

@@ -71,12 +71,12 @@ final class ScriptedPeers implements AutoCloseable {
     }
 
     /// Notifies of a snapshot as the leader of a term, whose latest configuration has this index and these nodes.
-    void notifyOfSnapshot(long term, long configurationIndex, List<Integer> nodes) {
+    void notifyOfSnapshot(int sender, long term, long configurationIndex, List<Integer> nodes) {
         var replied = new CompletableFuture<InstallSnapshotReplyProto>();
         RaftServerProtocolServiceGrpc.newStub(channel)
                 .installSnapshot(completing(replied))
                 .onNext(InstallSnapshotRequestProto.newBuilder()
-                        .setServerRequest(header(LEADER))
+                        .setServerRequest(header(sender))
                         .setLeaderTerm(term)
                         .setNotification(InstallSnapshotRequestProto.NotificationProto.newBuilder()
                                 .setFirstAvailableTermIndex(position(0)))
