@@ -1,20 +1,26 @@
 package dev.stationmaster.engine.mqtt;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestRun;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
@@ -29,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @LongRunOnly
 class MosquittoRestartComparisonTest {
     private static final int SEEDS = 50;
+    private static final int ATTEMPTS = 3;
 
     /// Longer than a node counts as alive after its last sign of life, so that a late will is noticed.
     private static final Duration SWEEP = Duration.ofSeconds(15);
@@ -69,19 +76,43 @@ class MosquittoRestartComparisonTest {
     @ValueSource(ints = {1, 3})
     void devicesThatReturnAtOnceSeeTheSame(int nodes, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
             throws Exception {
+        for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+            Optional<List<List<String>>> actual = runOnCluster(nodes, folder.resolve("attempt-" + attempt));
+            if (actual.isPresent()) {
+                SoftAssertions.assertSoftly(softly -> IntStream.range(0, SEEDS)
+                        .forEach(i -> softly.assertThat(actual.get().get(i))
+                                .as("seed %d", TestRun.seed() + i)
+                                .isEqualTo(expected.get(i))));
+                return;
+            }
+        }
+        fail("An unplanned failover closed a connection in each of %d attempts", ATTEMPTS);
+    }
+
+    /// @return empty if a connection was closed after an election that the test did not cause, as on an overloaded
+    ///     machine. That publishes wills and ends clean sessions, so the run cannot be compared
+    private static Optional<List<List<String>>> runOnCluster(int nodes, Path folder) throws Exception {
         try (ComparisonCluster cluster = new ComparisonCluster(folder, nodes, List.of(), true)) {
             cluster.start();
             AtomicInteger node = new AtomicInteger(1);
-            List<List<String>> actual = transcripts(() -> cluster.mqttPort(node.get()), (crashes, onStopped) -> {
-                int stopped = node.getAndUpdate(current -> current % nodes + 1);
-                cluster.stop(stopped, crashes);
-                onStopped.run();
-                cluster.startAgain(stopped);
-            });
-            SoftAssertions.assertSoftly(softly -> IntStream.range(0, SEEDS)
-                    .forEach(i -> softly.assertThat(actual.get(i))
-                            .as("seed %d", TestRun.seed() + i)
-                            .isEqualTo(expected.get(i))));
+            AtomicReference<Instant> lastStart = new AtomicReference<>(Instant.now());
+            try {
+                return Optional.of(transcripts(() -> cluster.mqttPort(node.get()), (crashes, onStopped) -> {
+                    int stopped = node.getAndUpdate(current -> current % nodes + 1);
+                    cluster.stop(stopped, crashes);
+                    onStopped.run();
+                    cluster.startAgain(stopped);
+                    lastStart.set(Instant.now());
+                }));
+            } catch (ExecutionException e) {
+                boolean isClosed = e.getCause().getCause() instanceof IOException cause
+                        && !(cause instanceof SocketTimeoutException);
+                if (!isClosed || !cluster.hasElectionSince(lastStart.get())) {
+                    throw e;
+                }
+                System.out.println("Unplanned failover: " + e.getCause().getCause());
+                return Optional.empty();
+            }
         }
     }
 
