@@ -9,6 +9,7 @@ import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStatus;
 import dev.stationmaster.metadata.MetadataStores;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,6 +29,7 @@ final class DatabaseMove {
 
     private final DataDirectory data;
     private final Path dump;
+    private final Path kept;
 
     /// The message for the user, once the database has been moved. Confined to the thread that starts the cluster.
     private Optional<String> result = Optional.empty();
@@ -39,6 +41,7 @@ final class DatabaseMove {
     DatabaseMove(DataDirectory data) {
         this.data = data;
         this.dump = data.run().resolve("database-move.zip");
+        this.kept = data.root().resolve("postgres-before-move");
     }
 
     /// The caller must hold the [DataLock].
@@ -49,10 +52,14 @@ final class DatabaseMove {
         // A killed move leaves it behind.
         dump.toFile().delete();
         Secrets stored = JsonFile.read(data.secretsFile(), Secrets.class).orElseThrow();
-        if (url.isEmpty() || stored.externalDatabase().isPresent() || !data.hasRun()) {
+        if (url.isEmpty() || !data.hasRun()) {
             return Optional.empty();
         }
         MetadataConfig target = ExternalDatabase.parse(url.get());
+        if (stored.externalDatabase().isPresent()) {
+            requireMovedData(target);
+            return Optional.empty();
+        }
         try {
             if (!data.hasDatabase() && hasRoot(target)) {
                 return Optional.empty();
@@ -65,9 +72,11 @@ final class DatabaseMove {
         } catch (MetadataException e) {
             throw failed(e.code(), target, e);
         }
-        Path kept = switchTo(stored.withExternalDatabase(url.get()));
+        Path unused = switchTo(stored.withExternalDatabase(url.get()));
+        // A start that is interrupted from here on reports no result.
+        notice.accept("the cluster now uses " + target.redactedUrl());
         result = Optional.of("The embedded database was moved to " + target.redactedUrl()
-                + ", which later starts use too. " + kept + " is no longer used and can be deleted");
+                + ", which later starts use too. " + unused + " is no longer used and can be deleted");
         return result;
     }
 
@@ -75,7 +84,7 @@ final class DatabaseMove {
     RuntimeException mentionIn(RuntimeException startFailure) {
         return result.isPresent() && startFailure instanceof ClusterException failure
                 ? new ClusterException(
-                        failure.code(), failure.exitCode(), failure.text() + "\n" + result.get(), failure)
+                        failure.code(), failure.exitCode(), failure.text() + ". " + result.get(), failure)
                 : startFailure;
     }
 
@@ -86,6 +95,25 @@ final class DatabaseMove {
             source.stop(StopTimeouts.DATABASE);
             dump.toFile().delete();
         }
+    }
+
+    /// A user who takes a finished move for an interrupted one may recreate the target and repeat the command.
+    private void requireMovedData(MetadataConfig target) {
+        try {
+            if (!Files.exists(kept) || hasRoot(target)) {
+                return;
+            }
+        } catch (MetadataException e) {
+            LOG.debug("Failed to read the external database; the start reports the cause if it persists", e);
+            return;
+        }
+        throw ClusterException.failed(
+                "SM-DATABASE-MISSING",
+                "the database " + target.redactedUrl() + " is empty, but the embedded database has already been moved."
+                        + " To repeat the move with the data of that time, rename " + kept + " to postgres, set"
+                        + " postgresUrl to \"\" in " + data.secretsFile()
+                        + ", and run `stationmaster up --postgres URL`."
+                        + " To continue without the users, schemas and dead letters, delete " + kept);
     }
 
     private static boolean hasRoot(MetadataConfig database) {
@@ -114,7 +142,6 @@ final class DatabaseMove {
     private synchronized Path switchTo(Secrets secrets) {
         requireNotCanceled();
         secrets.save(data);
-        Path kept = data.root().resolve("postgres-before-move");
         try {
             DurableFiles.replace(data.postgres(), kept);
             return kept;

@@ -45,7 +45,7 @@ public final class DetachedSupervisor {
             ProcessBuilder builder = JavaCommand.builder(command)
                     .redirectError(ProcessBuilder.Redirect.appendTo(
                             options.data().log("supervisor-errors").toFile()));
-            builder.environment().putAll(environment(options));
+            updateEnvironment(builder.environment(), options);
             return awaitReady(builder.start(), options);
         } catch (InterruptedException calledOff) {
             if (isFirst) {
@@ -128,6 +128,18 @@ public final class DetachedSupervisor {
         return ClusterException.failed(
                 "SM-START",
                 "the supervisor exited unexpectedly (log: " + options.data().log("supervisor-errors") + ")");
+    }
+
+    /// The console passes no database. A URL that it has inherited, for example one that was exported for `hosts init`,
+    /// must not move the embedded database.
+    static void updateEnvironment(Map<String, String> inherited, ClusterOptions options) {
+        boolean isEmbedded = JsonFile.readIfWhole(options.data().secretsFile(), Secrets.class)
+                .flatMap(Secrets::externalDatabase)
+                .isEmpty();
+        if (isEmbedded && options.data().hasRun()) {
+            inherited.remove("STATIONMASTER_POSTGRES");
+        }
+        inherited.putAll(environment(options));
     }
 
     /// Passwords go by the environment: a command line is seen by everybody on the machine.

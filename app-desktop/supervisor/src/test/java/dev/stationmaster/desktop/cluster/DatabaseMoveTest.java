@@ -13,7 +13,12 @@ import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +33,8 @@ class DatabaseMoveTest {
 
     @TempDir
     Path directory;
+
+    private final List<String> notices = new ArrayList<>();
 
     private DataDirectory data;
     private EmbeddedDatabase external;
@@ -51,7 +58,7 @@ class DatabaseMoveTest {
     }
 
     @Test
-    void aClusterNeverStartsWithAnEmptyOrOutdatedDatabase() throws IOException {
+    void aClusterNeverStartsWithAnEmptyOrOutdatedDatabase() throws IOException, SQLException {
         assertThat(startAndAddUser(Optional.empty(), "embedded")).containsExactly("root");
 
         assertThatThrownBy(() -> startAndAddUser(url(PASSWORD + "-wrong"), "none"))
@@ -68,13 +75,24 @@ class DatabaseMoveTest {
         Secrets before = Secrets.loadOrMake(ClusterOptions.standard(data));
         Path failure = Files.createFile(data.node(1).resolve("fail"));
         assertThatThrownBy(() -> startAndAddUser(url(PASSWORD), "none"))
-                .hasMessageContainingAll("told to fail", "The embedded database was moved");
+                .hasMessageContainingAll("told to fail", ". The embedded database was moved");
         assertThat(new DataInspection(data).hasExternalDatabase()).isTrue();
         Files.delete(failure);
 
+        emptyExternalDatabase();
+        assertThatThrownBy(() -> startAndAddUser(url(PASSWORD), "none"))
+                .hasMessageContainingAll("is empty", "postgres-before-move")
+                .hasMessageNotContaining(PASSWORD);
+        assertThat(notices).anyMatch(notice -> notice.startsWith("the cluster now uses"));
+        // The steps that the error names.
+        Files.move(data.root().resolve("postgres-before-move"), data.postgres());
+        before.save(data);
+        assertThat(startAndAddUser(url(PASSWORD), "moved")).containsExactlyInAnyOrder("root", "embedded");
+        assertThat(startAndAddUser(Optional.empty(), "external")).contains("embedded", "moved");
+
         // As an earlier release leaves a cluster that it switched: with the outdated files.
         Files.move(data.root().resolve("postgres-before-move"), data.postgres());
-        assertThat(startAndAddUser(Optional.empty(), "external")).containsExactlyInAnyOrder("root", "embedded");
+        assertThat(startAndAddUser(Optional.empty(), "switched")).contains("embedded", "external");
         assertThat(startAndAddUser(url(PASSWORD), "later")).contains("embedded", "external");
 
         before.save(data);
@@ -84,6 +102,14 @@ class DatabaseMoveTest {
                         refusal -> assertThat(refusal.code()).isEqualTo("SM-DATABASE-NOT-EMPTY"));
         Files.move(data.postgres(), aside);
         assertThat(startAndAddUser(url(PASSWORD), "last")).contains("embedded", "external", "later");
+        assertThat(notices).noneMatch(notice -> notice.contains(PASSWORD));
+    }
+
+    private void emptyExternalDatabase() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url(PASSWORD).orElseThrow());
+                Statement statement = connection.createStatement()) {
+            statement.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+        }
     }
 
     private Optional<String> url(String password) {
@@ -97,7 +123,7 @@ class DatabaseMoveTest {
                 ClusterOptions.builder(data).portsAuto(true).postgresUrl(url).build(),
                 ClusterFixture.PROGRAMS,
                 new Installation(ClusterFixture.classPathOfFakes()));
-        supervisor.start(notice -> assertThat(notice).doesNotContain(PASSWORD));
+        supervisor.start(notices::add);
         Credentials login = Credentials.read(data).orElseThrow();
         try (MetadataStores stores =
                 MetadataStores.connect(new MetadataConfig(login.jdbcUrl(), login.jdbcUser(), login.jdbcPassword()))) {
