@@ -1,14 +1,19 @@
 package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.gateway.Patience;
+import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.metadata.ProcessExit;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /// The supervisor of a data directory on this machine, as other programs find it.
 public final class LocalSupervisor {
+    private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+
     private LocalSupervisor() {}
 
     /// Empty when none runs on this data. Where its file is damaged, it may be at the usual place.
@@ -40,6 +45,34 @@ public final class LocalSupervisor {
     ///
     /// @return false when nothing ran
     public static boolean stop(DataDirectory data) {
+        return stop(data, Patience.CHANGE);
+    }
+
+    /// A supervisor locks the data directory before it accepts requests, and may move the database in between.
+    static boolean stop(DataDirectory data, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        do {
+            try {
+                return stopOnce(data);
+            } catch (ClusterException failure) {
+                if (failure.exitCode() != ClusterException.DATA_IN_USE) {
+                    throw failure;
+                }
+            } catch (Refusal refusal) {
+                if (!refusal.code().equals("SM-STARTING")) {
+                    throw refusal;
+                }
+            }
+            LockSupport.parkNanos(RETRY_DELAY.toNanos());
+        } while (System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted());
+        throw ClusterException.failed(
+                "SM-STOP",
+                "nothing was stopped: another command, such as `up --postgres` or `recover`, is using " + data
+                        + " and did not accept a stop within " + timeout.toSeconds()
+                        + " s; retry, or end that command");
+    }
+
+    private static boolean stopOnce(DataDirectory data) {
         Optional<SupervisorClient> found = find(data);
         if (found.isEmpty()) {
             return endLeftOvers(data);
@@ -56,12 +89,6 @@ public final class LocalSupervisor {
         }
         try (var _ = DataLock.take(data)) {
             return !LeftOvers.end(data, Programs.STANDARD).isEmpty();
-        } catch (ClusterException failure) {
-            // A supervisor that is just starting or ending looks after its own processes.
-            if (failure.exitCode() == ClusterException.DATA_IN_USE) {
-                return false;
-            }
-            throw failure;
         }
     }
 

@@ -95,8 +95,12 @@ public final class Supervisor {
             loop.schedule(BackgroundTraining.DELAY, training::maybeStart);
             return started(made, problems, warnings);
         } catch (RuntimeException cause) {
+            // A requested stop ends the processes that the start waits for.
+            RuntimeException failure = state.isStopping()
+                    ? new ClusterException("SM-STOPPED", ClusterException.FAILED, "stopped during startup", cause)
+                    : cause;
             stop();
-            throw databaseMove.mentionIn(cause);
+            throw databaseMove.mentionIn(failure);
         }
     }
 

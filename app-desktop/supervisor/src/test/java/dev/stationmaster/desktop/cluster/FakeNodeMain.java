@@ -20,7 +20,7 @@ import tools.jackson.core.json.JsonFactory;
 /// `fail` in its directory makes it end with an error line; while a file `closed` is there, nobody is let in. It
 /// writes its version into the file `version`, and knows a cluster in which all are in step. It refuses to start
 /// without `disk.json`, and reports a damaged Raft log while `streams/meta/damaged` exists. With a file `slow-stop`,
-/// it takes six seconds to stop, and then deletes the file.
+/// it takes six seconds to stop, and then deletes the file. With a file `hang`, it never becomes ready.
 public final class FakeNodeMain {
     private FakeNodeMain() {}
 
@@ -39,6 +39,10 @@ public final class FakeNodeMain {
         Files.writeString(
                 Files.createDirectories(directory).resolve("version"),
                 Release.current().version());
+        if (Files.exists(directory.resolve("hang"))) {
+            FakeGatewayMain.awaitEndOfInput();
+            return;
+        }
         ServerSocket clients = new ServerSocket(
                 Integer.parseInt(config.get("/ports/client")), 10, InetAddress.getByName(config.get("/host")));
         Path closed = directory.resolve("closed");

@@ -184,6 +184,22 @@ class SupervisorTest {
     }
 
     @Test
+    void aStopDuringStartupIsNotReportedAsANodeFailure() throws IOException {
+        Files.createFile(data().node(1).resolve("hang"));
+        Supervisor supervisor = ClusterFixture.supervisor(data().root(), 1);
+        supervisors.add(supervisor);
+        CompletableFuture<StartedCluster> started =
+                CompletableFuture.supplyAsync(() -> supervisor.start(notices::add), Thread::startVirtualThread);
+        await().atMost(Duration.ofSeconds(60))
+                .ignoreExceptions()
+                .until(() -> gateway().state(), "healthy"::equals);
+
+        supervisor.stop();
+
+        assertThatThrownBy(started::join).hasMessageEndingWith("stopped during startup");
+    }
+
+    @Test
     void aProcessThatCannotBeStartedAgainAtOnceIsStartedLater() throws IOException {
         start(1);
         // As on a full disk, its configuration cannot be written.
