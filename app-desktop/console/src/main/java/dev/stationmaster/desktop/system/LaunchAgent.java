@@ -50,6 +50,7 @@ final class LaunchAgent implements LoginItem {
             // Release 0.4.0 wrote an agent for any location. It is shown as off, so it cannot be turned off.
             if (namesLauncher()) {
                 Files.delete(file);
+                throw new IOException(problem.get() + " The existing login item was removed.");
             }
             throw new IOException(problem.get());
         }

@@ -98,7 +98,7 @@ class LoginItemTest {
         Files.writeString(
                 agents.resolve("dev.stationmaster.console.plist"), "<string>" + home.resolve(launcher) + "</string>");
         assertThat(item.isEnabled()).isFalse();
-        assertThatThrownBy(() -> item.setEnabled(true)).hasMessageContaining(reason);
+        assertThatThrownBy(() -> item.setEnabled(true)).hasMessageContainingAll(reason, "was removed");
         assertThat(agents).isEmptyDirectory();
     }
 
