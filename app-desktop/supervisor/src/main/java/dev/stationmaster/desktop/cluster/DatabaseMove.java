@@ -57,7 +57,7 @@ final class DatabaseMove {
         }
         MetadataConfig target = ExternalDatabase.parse(url.get());
         if (stored.externalDatabase().isPresent()) {
-            requireMovedData(target);
+            requireMovedData(target, ExternalDatabase.parse(stored.postgresUrl()));
             return Optional.empty();
         }
         try {
@@ -98,7 +98,7 @@ final class DatabaseMove {
     }
 
     /// A user who takes a finished move for an interrupted one may recreate the target and repeat the command.
-    private void requireMovedData(MetadataConfig target) {
+    private void requireMovedData(MetadataConfig target, MetadataConfig saved) {
         try {
             if (!Files.exists(kept) || hasRoot(target)) {
                 return;
@@ -107,13 +107,16 @@ final class DatabaseMove {
             LOG.debug("Failed to read the external database; the start reports the cause if it persists", e);
             return;
         }
+        String remedy = saved.jdbcUrl().equals(target.jdbcUrl())
+                ? "To repeat the move with the data of that time, rename " + kept + " to postgres, set postgresUrl"
+                        + " to \"\" in " + data.secretsFile() + ", and run `stationmaster up --postgres URL`."
+                : "The cluster uses " + saved.redactedUrl() + ": start without --postgres and STATIONMASTER_POSTGRES,"
+                        + " or copy that database with pg_dump first.";
         throw ClusterException.failed(
                 "SM-DATABASE-MISSING",
-                "the database " + target.redactedUrl() + " is empty, but the embedded database has already been moved."
-                        + " To repeat the move with the data of that time, rename " + kept + " to postgres, set"
-                        + " postgresUrl to \"\" in " + data.secretsFile()
-                        + ", and run `stationmaster up --postgres URL`."
-                        + " To continue without the users, schemas and dead letters, delete " + kept);
+                "the database " + target.redactedUrl() + " is empty, but the embedded database has already been moved. "
+                        + remedy + " To continue without the users, schemas and dead letters, move " + kept
+                        + " out of the data directory");
     }
 
     private static boolean hasRoot(MetadataConfig database) {

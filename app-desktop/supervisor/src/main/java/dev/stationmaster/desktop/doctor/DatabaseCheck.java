@@ -66,6 +66,11 @@ record DatabaseCheck(DataInspection inspection, Optional<SupervisorStatus> statu
                 Check.DATABASE.ok("PostgreSQL responds, with schema version " + version + ".");
             case MetadataStatus.Unavailable(String reason) ->
                 Check.DATABASE.failed(LocalDoctor.sentence("PostgreSQL is unavailable: " + reason), ifUnavailable);
+            case MetadataStatus.WrongSchema schema
+            when schema.found() == 0 && inspection.data().hasRun() ->
+                Check.DATABASE.failed(
+                        "The database is empty, although the cluster has run.",
+                        Remedy.manual("Restore it; see \"A missing database\" in the manual.", List.of()));
             case MetadataStatus.WrongSchema(int found, int needed) -> {
                 String text = "The database has schema version " + found + ", but this release uses " + needed + ".";
                 yield found > needed

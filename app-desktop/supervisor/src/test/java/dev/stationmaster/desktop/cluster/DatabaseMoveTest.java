@@ -79,9 +79,14 @@ class DatabaseMoveTest {
         assertThat(new DataInspection(data).hasExternalDatabase()).isTrue();
         Files.delete(failure);
 
-        emptyExternalDatabase();
+        execute("CREATE SCHEMA other");
+        assertThatThrownBy(() -> startAndAddUser(url(PASSWORD).map(url -> url + "&currentSchema=other"), "none"))
+                .hasMessageContainingAll("is empty", "The cluster uses", "pg_dump")
+                .hasMessageNotContaining(PASSWORD);
+
+        execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
         assertThatThrownBy(() -> startAndAddUser(url(PASSWORD), "none"))
-                .hasMessageContainingAll("is empty", "postgres-before-move")
+                .hasMessageContainingAll("is empty", "To repeat the move", "postgres-before-move")
                 .hasMessageNotContaining(PASSWORD);
         assertThat(notices).anyMatch(notice -> notice.startsWith("the cluster now uses"));
         // The steps that the error names.
@@ -105,10 +110,10 @@ class DatabaseMoveTest {
         assertThat(notices).noneMatch(notice -> notice.contains(PASSWORD));
     }
 
-    private void emptyExternalDatabase() throws SQLException {
+    private void execute(String sql) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url(PASSWORD).orElseThrow());
                 Statement statement = connection.createStatement()) {
-            statement.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+            statement.execute(sql);
         }
     }
 

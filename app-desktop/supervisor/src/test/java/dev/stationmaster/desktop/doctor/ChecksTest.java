@@ -6,6 +6,8 @@ import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.DataInspection;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.metadata.MetadataStatus;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ChecksTest {
     private static final List<List<String>> RESTART = List.of(List.of("down"), List.of("up"));
@@ -185,6 +188,17 @@ class ChecksTest {
 
         assertThat(finding.status()).isEqualTo(Finding.Status.WARNING);
         assertThat(finding.text()).contains("diverged/r3-1.1 on node 1");
+    }
+
+    @Test
+    void anEmptiedDatabaseIsNotTakenForAnOlderSchema(@TempDir Path directory) throws IOException {
+        Files.createDirectory(directory.resolve("gateway"));
+
+        Finding finding = new DatabaseCheck(new DataInspection(new DataDirectory(directory)), Optional.empty(), RESTART)
+                .evaluate(new MetadataStatus.WrongSchema(0, 12), Remedy.NONE);
+
+        assertThat(finding.status()).isEqualTo(Finding.Status.FAILED);
+        assertThat(finding.remedy().commands()).isEmpty();
     }
 
     @Test
