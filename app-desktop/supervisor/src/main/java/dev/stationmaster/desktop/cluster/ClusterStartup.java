@@ -42,11 +42,11 @@ final class ClusterStartup {
                     number,
                     processControl.launch(Objects.requireNonNull(made.nodes().get(number))));
         }
-        CompletableFuture<Optional<String>> database = loop.call(() -> made.database()
+        CompletableFuture<Optional<String>> database = processControl
+                .startUnlessStopping(() -> made.database()
                         .start(
                                 made.plan().secrets().rootPassword(),
                                 made.plan().protocolSettings().localLogin()))
-                .thenCompose(started -> started)
                 .thenApply(hash -> RootPassword.storeWaiting(made.plan()).or(() -> hash))
                 .whenComplete((_, _) -> databaseStartup.end());
         CompletableFuture<JsonNode> gateway = processControl.launch(made.gateway());

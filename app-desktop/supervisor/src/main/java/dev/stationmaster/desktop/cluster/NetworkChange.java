@@ -107,7 +107,15 @@ public final class NetworkChange {
             before.write(data);
             throw cancelled;
         } catch (ClusterException failure) {
-            throw rollBack(before, failure, rootPassword.isEmpty() ? "" : "Root keeps the new password. ");
+            String passwordNote = rootPassword.isEmpty() ? "" : "Root keeps the new password. ";
+            if (failure.code().equals("SM-STOPPED")) {
+                before.write(data);
+                throw ClusterException.failed(
+                        failure.code(),
+                        "The cluster was stopped during the restart. " + passwordNote
+                                + "The next start uses the previous settings.");
+            }
+            throw rollBack(before, failure, passwordNote);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -34,13 +35,18 @@ final class ProcessControl {
         await(launch(process), List.of());
     }
 
-    /// Completes when the process is ready. Fails once shutdown has begun, so that stopped processes stay down.
+    /// Completes when the process is ready.
     CompletableFuture<JsonNode> launch(Supervised process) {
+        return startUnlessStopping(process::start);
+    }
+
+    /// Runs `start` on the loop. Fails once shutdown has begun, so that stopped processes stay down.
+    <T> CompletableFuture<T> startUnlessStopping(Supplier<CompletableFuture<T>> start) {
         return loop.call(() -> {
                     if (isStopping.getAsBoolean()) {
                         throw ClusterException.failed("SM-STOPPED", "stopped during startup");
                     }
-                    return process.start();
+                    return start.get();
                 })
                 .thenCompose(ready -> ready);
     }

@@ -21,6 +21,7 @@ class NetworkChangeTest {
     private final List<String> calls = new ArrayList<>();
     private boolean isRunning = true;
     private int failingStarts;
+    private String failureCode = "SM-START";
     private DataDirectory data;
 
     @BeforeEach
@@ -100,6 +101,16 @@ class NetworkChangeTest {
     }
 
     @Test
+    void aStopDuringTheRestartLeavesTheClusterStopped() {
+        failingStarts = 1;
+        failureCode = "SM-STOPPED";
+
+        assertThatThrownBy(() -> change().apply(OPEN, PASSWORD)).hasMessageContaining("previous settings");
+        assertThat(calls).containsExactly("stop", "start 0.0.0.0 [https://shop.example]");
+        assertThat(ClusterOptions.standard(data).host()).isEqualTo("127.0.0.1");
+    }
+
+    @Test
     void thePortsOfPortsAutoAreKept() throws InterruptedException {
         LastStart.write(ClusterOptions.builder(data).portsAuto(true).build(), "", "");
         ClusterPorts chosen =
@@ -129,7 +140,7 @@ class NetworkChangeTest {
                 calls.add("start " + options.host() + " " + options.allowedOrigins());
                 LastStart.write(options, "", "");
                 if (failingStarts-- > 0) {
-                    throw ClusterException.failed("SM-START", "no such luck");
+                    throw ClusterException.failed(failureCode, "no such luck");
                 }
             }
         };
