@@ -48,6 +48,7 @@ final class KeyOrderChecker {
     private final Set<Long> released = new HashSet<>();
     private final Set<Long> deadLetters = new HashSet<>();
     private final Set<Long> evicted = new HashSet<>();
+    private final Set<Long> forwarded = new HashSet<>();
     private final Set<Long> resolved = new HashSet<>();
 
     /// By sequence: the highest delivery count that was sent, and that a worker has replied to.
@@ -140,12 +141,13 @@ final class KeyOrderChecker {
                 : consumer.settledAhead().contains(sequence);
     }
 
-    /// A worker's late ack resolves a dead letter too.
+    /// A late ack ends the hold too: a worker's, or that of the exchange for an eviction that was sent twice.
     private boolean holdsKey(long sequence) {
         return group.policy.holdsKeys()
                 && deadLetters.contains(sequence)
                 && !resolved.contains(sequence)
-                && !acknowledged.contains(sequence);
+                && !acknowledged.contains(sequence)
+                && !forwarded.contains(sequence);
     }
 
     private static boolean isSameLeader(Sent one, Sent other) {
@@ -183,6 +185,11 @@ final class KeyOrderChecker {
     /// A leader sends it to the dead-letter exchange.
     void onEvictionSent(long sequence) {
         evicted.add(sequence);
+    }
+
+    /// The dead-letter exchange has routed it, and acknowledges it.
+    void onForwarded(long sequence) {
+        forwarded.add(sequence);
     }
 
     void onDeadLetterResolved(long sequence) {

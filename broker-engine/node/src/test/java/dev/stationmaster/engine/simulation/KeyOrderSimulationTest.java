@@ -81,6 +81,14 @@ class KeyOrderSimulationTest {
         check(seed, run.timeline, run.keyOrder);
     }
 
+    /// Two leaders evict one message. One attempt finds no route, and the other is forwarded.
+    @Test
+    void aForwardedMessageEndsTheHoldOfItsDeadLetter() {
+        long seed = 1_141_362_464;
+        Simulation run = Simulation.run(seed, Seams.UNCHANGED, Scenario.QUEUES);
+        check(seed, run.timeline, run.keyOrder);
+    }
+
     @Test
     void theSameSeedGivesTheSameTrace() {
         assertThat(fingerprint()).isEqualTo(fingerprint());

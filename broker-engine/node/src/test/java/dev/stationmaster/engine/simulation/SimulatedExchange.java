@@ -21,6 +21,9 @@ record SimulatedExchange(Timeline timeline, KeyOrderWorkload workload) {
             case 3 -> null;
             default -> Result.FORWARDED;
         };
+        if (Result.FORWARDED.equals(result)) {
+            group.checker.onForwarded(delivery.sequence());
+        }
         if (result != null) {
             workload.send(group.stream, new GroupRequest(Message.of(message.reply(), result.payload(true)), IDENTITY));
         }
