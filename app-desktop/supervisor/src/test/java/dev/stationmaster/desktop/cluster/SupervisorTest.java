@@ -167,13 +167,7 @@ class SupervisorTest {
     void aGatewayThatEndsWhileTheClusterStillStartsComesBack() throws IOException {
         // Until somebody is let in, the start goes on.
         Path closed = Files.createFile(directory.resolve("data/node-1/closed"));
-        Supervisor supervisor = ClusterFixture.supervisor(data().root(), 1);
-        supervisors.add(supervisor);
-        CompletableFuture<StartedCluster> started =
-                CompletableFuture.supplyAsync(() -> supervisor.start(notices::add), Thread::startVirtualThread);
-        await().atMost(Duration.ofSeconds(60))
-                .ignoreExceptions()
-                .until(() -> gateway().state(), "healthy"::equals);
+        CompletableFuture<StartedCluster> started = startAndAwaitGateway();
         long first = gateway().pid();
         ProcessHandle.of(first).orElseThrow().destroyForcibly();
         await().atMost(Duration.ofSeconds(60))
@@ -186,15 +180,9 @@ class SupervisorTest {
     @Test
     void aStopDuringStartupIsNotReportedAsANodeFailure() throws IOException {
         Files.createFile(data().node(1).resolve("hang"));
-        Supervisor supervisor = ClusterFixture.supervisor(data().root(), 1);
-        supervisors.add(supervisor);
-        CompletableFuture<StartedCluster> started =
-                CompletableFuture.supplyAsync(() -> supervisor.start(notices::add), Thread::startVirtualThread);
-        await().atMost(Duration.ofSeconds(60))
-                .ignoreExceptions()
-                .until(() -> gateway().state(), "healthy"::equals);
+        CompletableFuture<StartedCluster> started = startAndAwaitGateway();
 
-        supervisor.stop();
+        supervisors.forEach(Supervisor::stop);
 
         assertThatThrownBy(started::join).hasMessageEndingWith("stopped during startup");
     }
@@ -558,6 +546,17 @@ class SupervisorTest {
                 .allSatisfy(
                         node -> assertThat(data().node(node).resolve("version")).hasContent("2.0.0"));
         assertThat(data().keptReleases()).isEmptyDirectory();
+    }
+
+    private CompletableFuture<StartedCluster> startAndAwaitGateway() {
+        Supervisor supervisor = ClusterFixture.supervisor(data().root(), 1);
+        supervisors.add(supervisor);
+        CompletableFuture<StartedCluster> started =
+                CompletableFuture.supplyAsync(() -> supervisor.start(notices::add), Thread::startVirtualThread);
+        await().atMost(Duration.ofSeconds(60))
+                .ignoreExceptions()
+                .until(() -> gateway().state(), "healthy"::equals);
+        return started;
     }
 
     private StartedCluster start(int nodes) {
