@@ -624,7 +624,9 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             return false;
         }
         if (partition.config().keepsDeadLetters()) {
+            // Settling a message that already has a dead letter would release its key.
             return state.giveUp(sequence, reason.isEmpty() ? NO_REASON : reason)
+                    || policy().holdsKeys()
                     || settle(subject, message.subject(), Disposition.DISCARDED);
         }
         if (message.hasReply() || !reason.isEmpty()) {

@@ -12,6 +12,8 @@ import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
 import dev.stationmaster.engine.jsapi.QueueRequest;
 import dev.stationmaster.engine.jsapi.QueueRequest.Demand;
+import dev.stationmaster.engine.jsapi.RequestBody;
+import dev.stationmaster.engine.jsapi.StreamConfigJson;
 import dev.stationmaster.engine.message.DeliveryPolicy;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
@@ -26,6 +28,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -267,6 +271,37 @@ class OrderByKeyTest {
         world.group.advance(2000);
         assertThat(received()).containsExactly(2L);
         assertThat(status().deadLetterKeys()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "workqueue, +TERM, false",
+        "interest, +TERM, false",
+        "limits, +TERM, false",
+        "workqueue, +ACK, true",
+        "limits, +ACK, false"
+    })
+    void onlyALateAckThatDeletesTheMessageReleasesItsKey(String retention, String reply, boolean releases) {
+        String stream = """
+                {"name":"W","subjects":["w"],"retention":"%s","metadata":{"stationmaster.dead-letters":"keep"}}
+                """.formatted(retention);
+        world.group.create(StreamConfigJson.read(RequestBody.parse(stream.getBytes(StandardCharsets.UTF_8))));
+        world.consumer("W", "g", "\"max_deliver\":1,\"metadata\":{" + WAITS + "}");
+        world.store("W", "w", 2);
+        world.pull("W", "g", INBOX, "{\"batch\":100}");
+        assertThat(received()).containsExactly(1L);
+        world.group.advance(ACK_WAIT_MILLIS + 1000);
+        assertThat(world.deadLetters).containsExactly("g#1*1");
+
+        reply(1, reply);
+        world.group.advance(3000);
+
+        if (!releases) {
+            assertThat(received()).isEmpty();
+            world.unresolved.clear();
+            world.group.advance(3000);
+        }
+        assertThat(received()).containsExactly(2L);
     }
 
     @Test

@@ -141,7 +141,7 @@ final class KeyOrderChecker {
                 : consumer.settledAhead().contains(sequence);
     }
 
-    /// A late ack ends the hold too: a worker's, or that of the exchange for an eviction that was sent twice.
+    /// A late ack can end the hold: a worker's, or that of the exchange for an eviction that was sent twice.
     private boolean holdsKey(long sequence) {
         return group.policy.holdsKeys()
                 && deadLetters.contains(sequence)
