@@ -104,12 +104,12 @@ public final class NetworkChange {
         try {
             start(after);
         } catch (InterruptedException cancelled) {
-            before.write(data);
+            restore(before);
             throw cancelled;
         } catch (ClusterException failure) {
             String passwordNote = rootPassword.isEmpty() ? "" : "Root keeps the new password. ";
             if (failure.code().equals("SM-STOPPED")) {
-                before.write(data);
+                restore(before);
                 throw ClusterException.failed(
                         failure.code(),
                         "The cluster was stopped during the restart. " + passwordNote
@@ -188,6 +188,12 @@ public final class NetworkChange {
     private void start(Saved settings) throws InterruptedException {
         settings.write(data);
         cluster.start(ClusterOptions.standard(data));
+    }
+
+    /// The doctor suggests the options of the last start, which must not be the abandoned ones.
+    private void restore(Saved before) {
+        before.write(data);
+        LastStart.write(ClusterOptions.standard(data), "", "");
     }
 
     private ClusterException rollBack(Saved before, ClusterException failure, String kept) throws InterruptedException {

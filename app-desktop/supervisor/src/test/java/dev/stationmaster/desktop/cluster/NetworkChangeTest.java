@@ -108,6 +108,8 @@ class NetworkChangeTest {
         assertThatThrownBy(() -> change().apply(OPEN, PASSWORD)).hasMessageContaining("previous settings");
         assertThat(calls).containsExactly("stop", "start 0.0.0.0 [https://shop.example]");
         assertThat(ClusterOptions.standard(data).host()).isEqualTo("127.0.0.1");
+        assertThat(LastStart.read(data).command())
+                .containsExactly("up", "--detach", "--allow-origin", "https://shop.example");
     }
 
     @Test
