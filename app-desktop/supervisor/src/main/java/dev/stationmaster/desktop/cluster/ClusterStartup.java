@@ -34,6 +34,9 @@ final class ClusterStartup {
 
     /// @return why nodes did not start, while a quorum did
     List<String> run(ManagedCluster made, Consumer<String> notice) {
+        if (!options.data().hasRun()) {
+            JsonFile.writeText(options.data().firstStartMarker(), "");
+        }
         DatabaseStartup databaseStartup = new DatabaseStartup(options.data().run());
         databaseStartup.begin();
         Map<Integer, CompletableFuture<JsonNode>> starts = new LinkedHashMap<>();
@@ -114,6 +117,7 @@ final class ClusterStartup {
         }
         plan.secrets().save(plan.data());
         JsonFile.write(plan.data().credentialsFile(), plan.credentials(matches));
+        plan.data().firstStartMarker().toFile().delete();
         return matches;
     }
 

@@ -50,7 +50,8 @@ public record DataDirectory(Path root) {
 
     /// Whether a cluster has ever been ready here.
     public boolean hasRun() {
-        return Files.exists(credentialsFile()) || Files.exists(root.resolve("gateway"));
+        return Files.exists(credentialsFile())
+                || (Files.exists(root.resolve("gateway")) && !Files.exists(firstStartMarker()));
     }
 
     /// Whether the embedded database exists, or a dump that the next start loads.
@@ -117,6 +118,11 @@ public record DataDirectory(Path root) {
 
     Path credentialsFile() {
         return run().resolve("credentials.json");
+    }
+
+    /// Exists until the first start has reached the database. The gateway creates its directory before that.
+    Path firstStartMarker() {
+        return run().resolve("first-start");
     }
 
     Path portsFile() {

@@ -188,6 +188,24 @@ class SupervisorTest {
     }
 
     @Test
+    void aFirstStartThatCreatedNoDatabaseCanBeRepeated() throws IOException {
+        directory = directory.resolve("new");
+        data().create();
+        JsonFile.write(data().portsFile(), PORTS);
+        Path obstacle = Files.createDirectories(data().postgres().resolve("obstacle"));
+        assertThatThrownBy(() -> start(1))
+                .hasMessageContaining(data().postgres().toString());
+        Files.delete(obstacle);
+        // The real gateway creates it without waiting for the database.
+        Files.createDirectories(data().root().resolve("gateway"));
+
+        start(1);
+
+        Files.delete(data().credentialsFile());
+        assertThat(data().hasRun()).isTrue();
+    }
+
+    @Test
     void aProcessThatCannotBeStartedAgainAtOnceIsStartedLater() throws IOException {
         start(1);
         // As on a full disk, its configuration cannot be written.
