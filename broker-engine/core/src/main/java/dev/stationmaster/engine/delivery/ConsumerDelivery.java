@@ -624,9 +624,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             return false;
         }
         if (partition.config().keepsDeadLetters()) {
-            // Settling a message that already has a dead letter would release its key.
             return state.giveUp(sequence, reason.isEmpty() ? NO_REASON : reason)
-                    || policy().holdsKeys()
+                    || awaitsDeadLetter(sequence)
                     || settle(subject, message.subject(), Disposition.DISCARDED);
         }
         if (message.hasReply() || !reason.isEmpty()) {
@@ -635,6 +634,14 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             state.giveUpSoon(sequence, lastActiveTicks + REASON_NANOS);
         }
         return true;
+    }
+
+    /// Whether the message's dead letter is not recorded yet, or holds its key. Settling would lose the one or release
+    /// the other.
+    private boolean awaitsDeadLetter(long sequence) {
+        ConsumerView replicated = isReplicated() ? partition.consumer(name()) : null;
+        return replicated != null
+                && (replicated.needs(sequence) || replicated.heldKeys().containsKey(sequence));
     }
 
     abstract void onNext(Message ack, byte[] pull, ClientIdentity from);

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.contract.ConsumerDetails;
 import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.contract.KeyOrderStatus;
@@ -19,6 +20,7 @@ import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.message.QueuePolicy;
 import dev.stationmaster.engine.partition.Effect;
+import dev.stationmaster.engine.replication.PartitionCommand;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -282,14 +284,7 @@ class OrderByKeyTest {
         "limits, +ACK, false"
     })
     void onlyALateAckThatDeletesTheMessageReleasesItsKey(String retention, String reply, boolean releases) {
-        String stream = """
-                {"name":"W","subjects":["w"],"retention":"%s","metadata":{"stationmaster.dead-letters":"keep"}}
-                """.formatted(retention);
-        world.group.create(StreamConfigJson.read(RequestBody.parse(stream.getBytes(StandardCharsets.UTF_8))));
-        world.consumer("W", "g", "\"max_deliver\":1,\"metadata\":{" + WAITS + "}");
-        world.store("W", "w", 2);
-        world.pull("W", "g", INBOX, "{\"batch\":100}");
-        assertThat(received()).containsExactly(1L);
+        deliverOnce(retention, WAITS);
         world.group.advance(ACK_WAIT_MILLIS + 1000);
         assertThat(world.deadLetters).containsExactly("g#1*1");
 
@@ -302,6 +297,52 @@ class OrderByKeyTest {
             world.group.advance(3000);
         }
         assertThat(received()).containsExactly(2L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"workqueue, true", "interest, true", "workqueue, false", "interest, false"})
+    void aLateOrRepeatedTermKeepsAMessageWhoseDeadLetterFindsNoRoom(String retention, boolean isLate) {
+        deliverOnce(retention, BY_HEADER);
+        world.group.outboxFull = true;
+        if (!isLate) {
+            reply(1, "+TERM");
+        }
+        world.group.advance(ACK_WAIT_MILLIS + 1000);
+
+        reply(1, "+TERM");
+        world.group.advance(3000);
+        world.group.outboxFull = false;
+        world.group.advance(3000);
+
+        assertThat(world.deadLetters).singleElement().asString().startsWith("g#1*1");
+    }
+
+    @Test
+    void aLateTermSettlesAMessageWhoseDeadLetterHoldsNoKey() {
+        deliverOnce("workqueue", BY_HEADER);
+        world.group.advance(ACK_WAIT_MILLIS + 1000);
+        world.consumer("W", "g", "\"max_deliver\":1,\"metadata\":{" + WAITS + "}");
+
+        reply(1, "+TERM");
+        world.group.advance(1000);
+
+        assertThat(world.group.applied)
+                .filteredOn(PartitionCommand.Progress.class::isInstance)
+                .flatMap(command ->
+                        ((PartitionCommand.Progress) command).progress().settled())
+                .containsExactly(new ConsumerProgress.Range(1, 1));
+    }
+
+    /// Delivers the first of two messages with one key, in a stream that keeps dead letters and allows one delivery.
+    private void deliverOnce(String retention, String policy) {
+        String stream = """
+                {"name":"W","subjects":["w"],"retention":"%s","metadata":{"stationmaster.dead-letters":"keep"}}
+                """.formatted(retention);
+        world.group.create(StreamConfigJson.read(RequestBody.parse(stream.getBytes(StandardCharsets.UTF_8))));
+        world.consumer("W", "g", "\"max_deliver\":1,\"metadata\":{" + policy + "}");
+        world.store("W", "w", 2);
+        world.pull("W", "g", INBOX, "{\"batch\":100}");
+        assertThat(received()).containsExactly(1L);
     }
 
     @Test
