@@ -97,19 +97,19 @@ public final class NetworkChange {
             RootPassword.reset(data, rootPassword);
         }
         if (!isRunning) {
-            after.write(data);
+            saveForNextStart(after);
             return;
         }
         cluster.stop();
         try {
             start(after);
         } catch (InterruptedException cancelled) {
-            restore(before);
+            saveForNextStart(before);
             throw cancelled;
         } catch (ClusterException failure) {
             String passwordNote = rootPassword.isEmpty() ? "" : "Root keeps the new password. ";
             if (failure.code().equals("SM-STOPPED")) {
-                restore(before);
+                saveForNextStart(before);
                 throw ClusterException.failed(
                         failure.code(),
                         "The cluster was stopped during the restart. " + passwordNote
@@ -190,10 +190,11 @@ public final class NetworkChange {
         cluster.start(ClusterOptions.standard(data));
     }
 
-    /// The doctor suggests the options of the last start, which must not be the abandoned ones.
-    private void restore(Saved before) {
-        before.write(data);
-        LastStart.write(ClusterOptions.standard(data), "", "");
+    /// The doctor suggests the options of the last start, which must not bring back the replaced settings.
+    private void saveForNextStart(Saved settings) {
+        settings.write(data);
+        LastStart last = LastStart.read(data);
+        LastStart.write(ClusterOptions.standard(data), last.code(), last.message());
     }
 
     private ClusterException rollBack(Saved before, ClusterException failure, String kept) throws InterruptedException {

@@ -65,6 +65,20 @@ class NetworkChangeTest {
     }
 
     @Test
+    void theDoctorSuggestsTheNewAddressOfAStoppedClusterAndKeepsItsFailure() throws InterruptedException {
+        isRunning = false;
+        NetworkSettings local = change().current();
+        change().apply(OPEN, PASSWORD);
+        LastStart.write(ClusterOptions.standard(data), "SM-START", "no such luck");
+
+        change().apply(local, "");
+
+        LastStart last = LastStart.read(data);
+        assertThat(last.command()).containsExactly("up", "--detach");
+        assertThat(last.message()).isEqualTo("no such luck");
+    }
+
+    @Test
     void whatCanBeFoundBeforehandChangesNothing() {
         NetworkSettings before = change().current();
 
