@@ -50,7 +50,10 @@ final class ClusterStartup {
                         .start(
                                 made.plan().secrets().rootPassword(),
                                 made.plan().protocolSettings().localLogin()))
-                .thenApply(hash -> RootPassword.storeWaiting(made.plan()).or(() -> hash))
+                .thenApply(hash -> {
+                    options.data().firstStartMarker().toFile().delete();
+                    return RootPassword.storeWaiting(made.plan()).or(() -> hash);
+                })
                 .whenComplete((_, _) -> databaseStartup.end());
         CompletableFuture<JsonNode> gateway = processControl.launch(made.gateway());
         made.scaler().maybeResume();
@@ -117,7 +120,6 @@ final class ClusterStartup {
         }
         plan.secrets().save(plan.data());
         JsonFile.write(plan.data().credentialsFile(), plan.credentials(matches));
-        plan.data().firstStartMarker().toFile().delete();
         return matches;
     }
 

@@ -206,6 +206,19 @@ class SupervisorTest {
     }
 
     @Test
+    void aFirstStartCountsOnceItsDatabaseIsUpEvenIfANodeHangs() throws IOException {
+        Files.delete(data().credentialsFile());
+        assertThat(data().hasRun()).isFalse();
+        Files.createFile(data().node(1).resolve("hang"));
+
+        CompletableFuture<StartedCluster> started = startAndAwaitGateway();
+        Files.createDirectories(data().root().resolve("gateway"));
+
+        await().atMost(Duration.ofSeconds(60)).until(data()::hasRun);
+        assertThat(started).isNotDone();
+    }
+
+    @Test
     void aProcessThatCannotBeStartedAgainAtOnceIsStartedLater() throws IOException {
         start(1);
         // As on a full disk, its configuration cannot be written.
