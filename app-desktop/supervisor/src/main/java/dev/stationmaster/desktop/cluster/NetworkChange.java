@@ -97,19 +97,19 @@ public final class NetworkChange {
             RootPassword.reset(data, rootPassword);
         }
         if (!isRunning) {
-            saveForNextStart(after);
+            save(after);
             return;
         }
         cluster.stop();
         try {
             start(after);
         } catch (InterruptedException cancelled) {
-            saveForNextStart(before);
+            save(before);
             throw cancelled;
         } catch (ClusterException failure) {
             String passwordNote = rootPassword.isEmpty() ? "" : "Root keeps the new password. ";
             if (failure.code().equals("SM-STOPPED")) {
-                saveForNextStart(before);
+                save(before);
                 throw ClusterException.failed(
                         failure.code(),
                         "The cluster was stopped during the restart. " + passwordNote
@@ -186,15 +186,20 @@ public final class NetworkChange {
     }
 
     private void start(Saved settings) throws InterruptedException {
-        settings.write(data);
+        save(settings);
         cluster.start(ClusterOptions.standard(data));
     }
 
     /// The doctor suggests the options of the last start, which must not bring back the replaced settings.
-    private void saveForNextStart(Saved settings) {
+    private void save(Saved settings) {
+        boolean keepsPorts = SavedNetwork.read(data).hasPortsOf(settings.network());
         settings.write(data);
         LastStart last = LastStart.read(data);
-        LastStart.write(ClusterOptions.standard(data), last.code(), last.message());
+        ClusterOptionsBuilder next = ClusterOptions.builder(data);
+        if (keepsPorts) {
+            next.portsAuto(last.portsAuto()).bases(last.bases());
+        }
+        LastStart.write(next.build(), last.code(), last.message());
     }
 
     private ClusterException rollBack(Saved before, ClusterException failure, String kept) throws InterruptedException {

@@ -97,6 +97,10 @@ record SavedNetwork(
         return movedPorts.getOrDefault(name.toString(), base + name.offset());
     }
 
+    boolean hasPortsOf(SavedNetwork other) {
+        return portBases.equals(other.portBases) && movedPorts.equals(other.movedPorts);
+    }
+
     SavedNetwork withHost(String newHost) {
         return new SavedNetwork(newHost, portBases, movedPorts, allowedOrigins);
     }

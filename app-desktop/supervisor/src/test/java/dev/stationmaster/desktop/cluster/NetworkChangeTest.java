@@ -21,6 +21,7 @@ class NetworkChangeTest {
     private final List<String> calls = new ArrayList<>();
     private boolean isRunning = true;
     private int failingStarts;
+    private int recordedStarts = Integer.MAX_VALUE;
     private String failureCode = "SM-START";
     private DataDirectory data;
 
@@ -79,6 +80,18 @@ class NetworkChangeTest {
     }
 
     @Test
+    void theDoctorKeepsThePortOptionsOfAStoppedClusterUntilAPortIsChanged() throws InterruptedException {
+        isRunning = false;
+        LastStart.write(ClusterOptions.builder(data).portsAuto(true).build(), "", "");
+
+        change().apply(change().current(), "");
+        assertThat(LastStart.read(data).command()).containsExactly("up", "--detach", "--ports", "auto");
+
+        change().apply(OPEN, PASSWORD);
+        assertThat(LastStart.read(data).command()).containsExactly("up", "--detach", "--host", "0.0.0.0");
+    }
+
+    @Test
     void whatCanBeFoundBeforehandChangesNothing() {
         NetworkSettings before = change().current();
 
@@ -109,9 +122,12 @@ class NetworkChangeTest {
     @Test
     void aFailedRollbackSaysThatTheClusterIsStopped() {
         failingStarts = 2;
+        // A supervisor that cannot be launched records nothing.
+        recordedStarts = 1;
 
         assertThatThrownBy(() -> change().apply(OPEN, PASSWORD)).hasMessageContaining("is stopped");
         assertThat(ClusterOptions.standard(data).host()).isEqualTo("127.0.0.1");
+        assertThat(LastStart.read(data).host()).isEqualTo("127.0.0.1");
     }
 
     @Test
@@ -154,7 +170,9 @@ class NetworkChangeTest {
             @Override
             public void start(ClusterOptions options) {
                 calls.add("start " + options.host() + " " + options.allowedOrigins());
-                LastStart.write(options, "", "");
+                if (recordedStarts-- > 0) {
+                    LastStart.write(options, "", "");
+                }
                 if (failingStarts-- > 0) {
                     throw ClusterException.failed(failureCode, "no such luck");
                 }
