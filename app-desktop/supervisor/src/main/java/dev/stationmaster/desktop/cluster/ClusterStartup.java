@@ -51,7 +51,10 @@ final class ClusterStartup {
                                 made.plan().secrets().rootPassword(),
                                 made.plan().protocolSettings().localLogin()))
                 .thenApply(hash -> {
-                    options.data().firstStartMarker().toFile().delete();
+                    // The URL of an external database is not saved yet.
+                    if (made.plan().secrets().externalDatabase().isEmpty()) {
+                        endFirstStart();
+                    }
                     return RootPassword.storeWaiting(made.plan()).or(() -> hash);
                 })
                 .whenComplete((_, _) -> databaseStartup.end());
@@ -120,7 +123,12 @@ final class ClusterStartup {
         }
         plan.secrets().save(plan.data());
         JsonFile.write(plan.data().credentialsFile(), plan.credentials(matches));
+        endFirstStart();
         return matches;
+    }
+
+    private void endFirstStart() {
+        options.data().firstStartMarker().toFile().delete();
     }
 
     /// Nodes learn of root from the metadata a moment after both are ready.

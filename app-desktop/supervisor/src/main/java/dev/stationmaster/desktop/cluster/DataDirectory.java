@@ -120,7 +120,8 @@ public record DataDirectory(Path root) {
         return run().resolve("credentials.json");
     }
 
-    /// Exists until the first start has reached the database. The gateway creates its directory before that.
+    /// Exists until a start has reached a database that later starts use too. The gateway creates its directory before
+    /// that.
     Path firstStartMarker() {
         return run().resolve("first-start");
     }

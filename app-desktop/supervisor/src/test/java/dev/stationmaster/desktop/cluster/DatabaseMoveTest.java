@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.MetadataConfig;
@@ -21,12 +22,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// One scenario, because each step starts a cluster. `DatabaseCopyTest` covers the copy.
+/// The move is one scenario, because each step starts a cluster. `DatabaseCopyTest` covers the copy.
 @StartsProcesses
 class DatabaseMoveTest {
     private static final String PASSWORD = "hunter2";
@@ -110,6 +112,28 @@ class DatabaseMoveTest {
         assertThat(notices).noneMatch(notice -> notice.contains(PASSWORD));
     }
 
+    @Test
+    void anExternalDatabaseCountsOnlyOnceItsUrlIsSaved() throws IOException {
+        Files.createDirectories(data.postgres().resolve("obstacle"));
+        assertThatThrownBy(() -> startAndAddUser(Optional.empty(), "none"))
+                .hasMessageContaining(data.postgres().toString());
+        Files.createDirectories(data.root().resolve("gateway"));
+        Files.createFile(data.node(1).resolve("hang"));
+
+        Supervisor supervisor = supervisor(url(PASSWORD));
+        CompletableFuture.runAsync(() -> supervisor.start(notices::add), Thread::startVirtualThread);
+        try {
+            await().atMost(Duration.ofSeconds(60)).ignoreExceptions().until(() -> {
+                execute("SELECT FROM users");
+                return Files.notExists(data.run().resolve("database-starting"));
+            });
+        } finally {
+            supervisor.stop();
+        }
+
+        assertThat(data.hasRun()).isFalse();
+    }
+
     private void execute(String sql) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url(PASSWORD).orElseThrow());
                 Statement statement = connection.createStatement()) {
@@ -122,12 +146,16 @@ class DatabaseMoveTest {
         return Optional.of(ExternalDatabase.withCredentials(server.jdbcUrl(), server.user(), password));
     }
 
-    /// Returns the users that the start found.
-    private List<String> startAndAddUser(Optional<String> url, String name) {
-        Supervisor supervisor = new Supervisor(
+    private Supervisor supervisor(Optional<String> url) {
+        return new Supervisor(
                 ClusterOptions.builder(data).portsAuto(true).postgresUrl(url).build(),
                 ClusterFixture.PROGRAMS,
                 new Installation(ClusterFixture.classPathOfFakes()));
+    }
+
+    /// Returns the users that the start found.
+    private List<String> startAndAddUser(Optional<String> url, String name) {
+        Supervisor supervisor = supervisor(url);
         supervisor.start(notices::add);
         Credentials login = Credentials.read(data).orElseThrow();
         try (MetadataStores stores =
