@@ -2,8 +2,10 @@ package dev.stationmaster.engine.replication.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.stationmaster.engine.NodeConfig;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +38,8 @@ class RaftSettingsTest {
     void aFolderIsKeptAsItIsNamed(String name) {
         assumeFalse(
                 OS.WINDOWS.isCurrentOs() && (name.contains("\"") || name.endsWith(" ")), "Windows has no such name");
+        Charset fileNames = Charset.forName(System.getProperty("sun.jnu.encoding"));
+        assumeTrue(fileNames.newEncoder().canEncode(name), "needs a UTF-8 locale");
         Path directory = Path.of("/data").toAbsolutePath().resolve(name);
         RaftProperties properties = RaftSettings.of(config(directory), 1);
         assertThat(RaftServerConfigKeys.storageDir(properties))
