@@ -137,8 +137,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                 letter.message(),
                 instant(letter.groupTimeNanos()));
         if (row == null) {
-            recordDiscarded(context, partition, letter);
-            tellDone(context, new long[] {letter.outboxId()});
+            discard(context, partition.streamId(), letter);
         } else if (taken.putIfAbsent(new Key(context, letter.outboxId()), row) == null) {
             NewDeadLetter whole = unwritten.size() < TRAILS_MAX
                     ? row.withTrail(deliveries(trail, row.group(), context.leaderTimeNanos() - context.ticker()))
@@ -148,17 +147,26 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
         return true;
     }
 
-    private static void recordDiscarded(GroupScope context, PartitionView partition, DeadLetter letter) {
-        if (context.features().allows(Disposition.FEATURE_LEVEL)) {
-            long sequence = letter.message().sequence();
-            context.proposeUnflushed(
-                    new PartitionCommand.ResolveDeadLetters(
-                            partition.streamId(),
-                            letter.consumer(),
-                            Disposition.DISCARDED,
-                            List.of(new ConsumerProgress.Range(sequence, sequence))),
-                    _ -> {});
+    /// The letter stays in the outbox until the ledger has recorded the discard, so that the next leader can repeat it.
+    private static void discard(GroupScope context, long streamId, DeadLetter letter) {
+        long[] outboxIds = {letter.outboxId()};
+        if (!context.features().allows(Disposition.FEATURE_LEVEL)) {
+            tellDone(context, outboxIds);
+            return;
         }
+        long sequence = letter.message().sequence();
+        PartitionCommand resolve = new PartitionCommand.ResolveDeadLetters(
+                streamId,
+                letter.consumer(),
+                Disposition.DISCARDED,
+                List.of(new ConsumerProgress.Range(sequence, sequence)));
+        context.proposeUnflushed(resolve, outcome -> {
+            if (!(outcome instanceof Outcome.Unknown)) {
+                tellDone(context, outboxIds);
+            } else if (context.isLeader()) {
+                context.schedule(RETELL_NANOS, () -> discard(context, streamId, letter));
+            }
+        });
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.delivery.FailedDelivery;
 import dev.stationmaster.engine.delivery.FakeRouter;
+import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.LeaderSide.DeadLetter;
@@ -173,6 +174,18 @@ class DeadLetterWriterTest {
         assertThat(List.of("station", "type", "original-station", "original-type"))
                 .map(name -> HeaderBlock.value(headers, name))
                 .containsExactly("orders", "unacked", "berlin", "express");
+    }
+
+    @Test
+    void aDiscardThatIsRefusedIsRetriedBeforeItsLetterLeavesTheOutbox() {
+        station("orders", "");
+        outbox.features().raiseTo(FeatureLevel.SUPPORTED);
+        outbox.refusals.set(2);
+
+        fail("orders$1", 1, "$memphis_producedBy: $memphis_dls\r\n");
+
+        assertThat(outbox.discarded).containsExactly(1L);
+        assertThat(outbox.done).containsExactly(1L);
     }
 
     @Test

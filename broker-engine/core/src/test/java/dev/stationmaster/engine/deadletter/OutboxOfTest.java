@@ -22,6 +22,9 @@ final class OutboxOfTest implements GroupScope {
     private final FeatureLevel features = new FeatureLevel();
     final List<Long> done = new CopyOnWriteArrayList<>();
 
+    /// The sequences whose dead letters were recorded as discarded.
+    final List<Long> discarded = new CopyOnWriteArrayList<>();
+
     /// The most ids in one command.
     final AtomicInteger idsMax = new AtomicInteger();
 
@@ -34,6 +37,11 @@ final class OutboxOfTest implements GroupScope {
         if (refused > 0) {
             // Of every other one nobody knows whether it was taken.
             handler.onOutcome(new Outcome.Unknown(refused % 2 == 0, "as the test wants it"));
+            return;
+        }
+        if (command instanceof PartitionCommand.ResolveDeadLetters resolve) {
+            resolve.ranges().forEach(range -> discarded.add(range.first()));
+            handler.onOutcome(Outcome.Done.EMPTY);
             return;
         }
         long[] ids = ((PartitionCommand.OutboxDone) command).outboxIds();
