@@ -2,7 +2,6 @@ package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
-import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Exhausted;
 import dev.stationmaster.engine.contract.DeliveryEvents.Kind;
 import dev.stationmaster.engine.contract.DeliveryStats;
@@ -25,7 +24,6 @@ import dev.stationmaster.engine.partition.ReadPendingException;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.OutcomeHandler;
-import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.DamagedRecordException;
@@ -309,10 +307,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     }
 
     private void skipLost(long sequence) {
-        if (isReplicated() && context.features().allows(ConsumerLedger.FEATURE_LEVEL)) {
-            // Precedes the progress record, in which the message looks acknowledged.
-            context.propose(new PartitionCommand.SkipLost(partition.streamId(), name(), sequence), _ -> {});
-        }
+        recorder.skipLost(sequence);
         if (!state.drop(sequence)) {
             onTaken(sequence);
             state.stepOver(sequence);

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.delivery;
 
+import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.message.Disposition;
@@ -46,6 +47,8 @@ final class ProgressRecorder {
     /// A record was refused a moment ago: the next one goes when the timer runs.
     private boolean pausing;
 
+    private int skipsInFlight;
+
     private @Nullable DeliveryState state;
     private GroupScope.@Nullable Timer timer;
     private long timerTicks = Long.MAX_VALUE;
@@ -75,6 +78,29 @@ final class ProgressRecorder {
         if (disposition != Disposition.ACKNOWLEDGED && context.features().allows(Disposition.FEATURE_LEVEL)) {
             draft.disposed(sequence, sequence, disposition);
         }
+    }
+
+    /// Records that the consumer skips a lost message. No progress record is sent until that is applied, because it
+    /// would count the message as acknowledged.
+    void skipLost(long sequence) {
+        if (replicated && context.features().allows(ConsumerLedger.FEATURE_LEVEL)) {
+            skipsInFlight++;
+            proposeSkip(new PartitionCommand.SkipLost(streamId, consumer, sequence));
+        }
+    }
+
+    private void proposeSkip(PartitionCommand.SkipLost skip) {
+        if (closed) {
+            return;
+        }
+        context.propose(skip, outcome -> {
+            if (outcome instanceof Outcome.Unknown) {
+                context.schedule(SETTLED_NANOS, () -> proposeSkip(skip));
+            } else {
+                skipsInFlight--;
+                changed();
+            }
+        });
     }
 
     void follow(DeliveryState followed) {
@@ -140,7 +166,7 @@ final class ProgressRecorder {
 
     private void flush() {
         DeliveryState current = state;
-        if (current == null || closed) {
+        if (current == null || closed || skipsInFlight > 0) {
             return;
         }
         cancelTimer();

@@ -223,11 +223,9 @@ public final class FakeGroup implements GroupScope, Partitions {
                     }
                     return true;
                 });
-            case PartitionCommand.SkipMessages skip ->
-                partition.apply(
-                        skip.consumer(),
-                        new ConsumerProgress(0, 0, skip.ranges(), List.of(), List.of(), List.of()),
-                        _ -> true);
+            case PartitionCommand.SkipMessages skip -> partition.skip(skip.consumer(), skip.ranges());
+            case PartitionCommand.SkipLost(var _, String consumer, long sequence) ->
+                partition.skip(consumer, List.of(new ConsumerProgress.Range(sequence, sequence)));
             case PartitionCommand.PurgeStream purge -> {
                 long count = partition.purge(purge.filter(), purge.beforeSequence(), purge.keep());
                 side.carryOut(new Effect.StreamChanged(partition));

@@ -12,15 +12,18 @@ import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.partition.StreamTap;
 import dev.stationmaster.engine.sequence.SequenceSet;
+import dev.stationmaster.engine.storage.LostRecords;
 import dev.stationmaster.engine.stream.RemovalTrail;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.SubjectPage;
 import dev.stationmaster.engine.subject.SubjectPattern;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -34,6 +37,9 @@ public final class FakePartition implements PartitionView {
     public final TreeMap<Long, StoredMessage> messages = new TreeMap<>();
     public final TreeMap<String, FakeConsumer> consumers = new TreeMap<>();
     private final RemovalTrail removals = new RemovalTrail();
+
+    /// The messages of which no replica has an intact copy.
+    final Set<Long> lost = new HashSet<>();
 
     /// How many messages were read whole.
     int loads;
@@ -121,6 +127,10 @@ public final class FakePartition implements PartitionView {
         }
     }
 
+    void skip(String consumer, List<ConsumerProgress.Range> ranges) {
+        apply(consumer, new ConsumerProgress(0, 0, ranges, List.of(), List.of(), List.of()), _ -> true);
+    }
+
     long purge(String filter, long before, long keep) {
         List<Long> gone = new ArrayList<>();
         for (StoredMessage message : messages.values()) {
@@ -197,6 +207,9 @@ public final class FakePartition implements PartitionView {
     @Override
     public StoredMessage load(long sequence) {
         loads++;
+        if (lost.contains(sequence)) {
+            throw LostRecords.failure(sequence);
+        }
         return messages.get(sequence);
     }
 

@@ -13,6 +13,7 @@ import io.nats.client.Connection;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.JetStreamSubscription;
 import io.nats.client.Message;
+import io.nats.client.NUID;
 import io.nats.client.PublishOptions;
 import io.nats.client.PullSubscribeOptions;
 import io.nats.client.Subscription;
@@ -96,13 +97,19 @@ class DamagedReplicaTest {
             assertThat(advisory.path("stream_seq").asLong()).isEqualTo(LOST);
             awaitEqualReplicas(1);
             eventually(() -> {
+                // The damaged leader may have handed over before its skip was applied. The next one skips on a pull.
+                receive(pull, received, 0);
                 JsonNode ledger = Ledgers.of(root, "d");
-                assertThat(ledger.at("/removed/lost").asLong()).isEqualTo(1);
+                assertThat(ledger.at("/removed/lost").asLong()).as("%s", ledger).isEqualTo(1);
                 assertThat(ledger.path("offered").asLong()).isEqualTo(MESSAGES);
             });
 
-            receive(subscribe("e"), new LinkedHashSet<>(), MESSAGES - 1);
-            assertThat(details("e").path("skipped")).hasToString("[" + LOST + "]");
+            // With a new consumer each time, because the list starts empty under a new leader.
+            eventually(() -> {
+                String name = NUID.nextGlobal();
+                receive(subscribe(name), new LinkedHashSet<>(), MESSAGES - 1);
+                assertThat(details(name).path("skipped")).hasToString("[" + LOST + "]");
+            });
             assertThat(digest(4).path("error").asString()).contains("node 4", "[1, 2, 3]");
             try (Connection other = cluster.connect(1)) {
                 Message refusal = other.request("$SM.API.REPLICA.DIGEST", new byte[0], TIMEOUT);
