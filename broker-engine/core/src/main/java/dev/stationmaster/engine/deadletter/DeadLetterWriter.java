@@ -147,7 +147,8 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
         return true;
     }
 
-    /// The letter stays in the outbox until the ledger has recorded the discard, so that the next leader can repeat it.
+    /// The letter stays in the outbox until the discard is recorded, so that the next leader can repeat it.
+    /// A stream that is sealed for a move rejects it. That is final: the move waits for the outbox.
     private static void discard(GroupScope context, long streamId, DeadLetter letter) {
         long[] outboxIds = {letter.outboxId()};
         if (!context.features().allows(Disposition.FEATURE_LEVEL)) {

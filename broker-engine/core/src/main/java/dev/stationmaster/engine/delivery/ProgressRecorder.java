@@ -96,10 +96,13 @@ final class ProgressRecorder {
         context.propose(skip, outcome -> {
             if (outcome instanceof Outcome.Unknown) {
                 context.schedule(SETTLED_NANOS, () -> proposeSkip(skip));
-            } else {
-                skipsInFlight--;
-                changed();
+                return;
             }
+            skipsInFlight--;
+            if (isAwaited() && !pausing) {
+                flush();
+            }
+            changed();
         });
     }
 

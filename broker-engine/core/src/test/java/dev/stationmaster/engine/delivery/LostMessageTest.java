@@ -1,8 +1,10 @@
 package dev.stationmaster.engine.delivery;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.group.FeatureLevel;
+import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.replication.PartitionCommand.SkipLost;
 import java.util.List;
@@ -50,6 +52,19 @@ class LostMessageTest {
         assertThat(world.router.take("R")).isEmpty();
 
         world.group.advance(1000);
+        assertThat(world.group.applied).startsWith(skip);
+        assertThat(world.router.take("R")).hasSize(1);
+    }
+
+    @Test
+    void anAwaitedRecordFollowsTheSkipWithoutDelay() {
+        createConsumer("explicit");
+        Message pull = new Message("$JS.API.CONSUMER.MSG.NEXT.S.d", "I", new byte[0], "2".getBytes(UTF_8));
+        world.desk.onRequest(new GroupRequest(pull, DeliveryWorld.CLIENT));
+        world.ackWithoutApplying(world.messages("I").getLast(), "R", "+ACK");
+
+        world.group.run();
+
         assertThat(world.group.applied).startsWith(skip);
         assertThat(world.router.take("R")).hasSize(1);
     }
