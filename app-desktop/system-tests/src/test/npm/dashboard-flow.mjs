@@ -3,7 +3,7 @@
 //
 // node dashboard-flow.mjs '{"api":…,"port":…,"node":3,"gatewayPid":…,"size":"-phone"}'; prints what it saw.
 import { createRequire } from 'node:module';
-import { launch, open, signIn } from './browser.mjs';
+import { PATIENCE, launch, open, signIn } from './browser.mjs';
 
 const out = text => process.stdout.write(`${text}\n`);
 console.log = console.warn = console.info = console.error;
@@ -12,17 +12,11 @@ const { api, port, node, gatewayPid, size } = JSON.parse(process.argv[2]);
 const station = `parcels${size}`;
 const sdk = () => memphis.connect({ host: '127.0.0.1', port, username: 'root', password: 'memphis', timeoutMs: 30000 });
 
-/** Has all of a batch acknowledged but for what `settles` refuses. */
-async function reader(settles, deliveries) {
-  const connection = await sdk();
-  const consumer = await connection.consumer({
-    stationName: station, consumerName: 'sorter', consumerGroup: 'sorters', pullIntervalMs: 100, batchSize: 100,
-    batchMaxTimeToWaitMs: 500, maxAckTimeMs: 2000, maxMsgDeliveries: deliveries,
-  });
-  consumer.on('message', message => settles(message.getData().toString()) && message.ack());
-  consumer.on('error', () => {});
-  return connection;
-}
+/** Each message has one delivery. Neither that nor a fetch expires before the test's own timeout. */
+const join = connection => connection.consumer({
+  stationName: station, consumerName: 'sorter', consumerGroup: 'sorters',
+  batchMaxTimeToWaitMs: PATIENCE, maxAckTimeMs: 600_000, maxMsgDeliveries: 1,
+});
 
 async function tellNode(action) {
   const post = async (path, headers, body) => {
@@ -61,18 +55,18 @@ await page.getByRole('link', { name: station, exact: true }).click();
 await says(`${station} has no messages yet.`);
 out('made a station');
 
-// A group that once read and reads no more: what comes now waits for it.
-await (await reader(() => true, 1)).close();
-const sender = await sdk();
-const producer = await sender.producer({ stationName: station, producerName: 'counter' });
+const client = await sdk();
+const sorter = await join(client);
+const producer = await client.producer({ stationName: station, producerName: 'counter' });
 for (let parcel = 0; parcel < 40; parcel++) {
   await producer.produce({ message: Buffer.from(JSON.stringify({ parcel, weight: 2 })), asyncProduce: false });
 }
 await says('sorters 40');
 out('saw 40 wait');
 
-let refuses = true;
-const sorter = await reader(text => !refuses || JSON.parse(text).parcel !== 7, 1);
+for (const message of await sorter.fetch({ batchSize: 40 })) {
+  message[message.getDataAsJson().parcel === 7 ? 'nack' : 'ack']();
+}
 await says('sorters 0');
 out('saw them read');
 
@@ -94,9 +88,26 @@ for (const place of ['stations', `stations/${station}`, 'dead-letters']) {
 }
 await looking.close();
 
-refuses = false;
+const limited = await call('console/users', { name: `limited${size}`, kind: 'management', role: { allowRead: [station] } }, jwt);
+const limitedPage = await open(browser, size, faults);
+await limitedPage.goto(`${api}/dead-letters?station=${station}`);
+await signIn(limitedPage, limited.name, limited.password);
+await limitedPage.click('.causes a');
+await limitedPage.getByText(`${station}/1 · 8`).waitFor();
+
+// A copy that fails too replaces the open dead letter with a new one of the same cause.
 await page.getByRole('button', { name: 'Resend 1' }).click();
 await says('Resent 1 dead letter.');
+await says('not acknowledged yet');
+(await sorter.fetch({ batchSize: 1 }))[0].nack();
+await says(`${station}/1 · 41`);
+await page.getByText('not acknowledged yet').waitFor({ state: 'detached' });
+await limitedPage.getByText(`${station}/1 · 41`).waitFor();
+await limitedPage.close();
+out('saw the resent copy fail');
+
+await page.getByRole('button', { name: 'Resend 1' }).click();
+(await sorter.fetch({ batchSize: 1 }))[0].ack();
 await says('No dead letters.');
 out('sent a dead letter again');
 
@@ -116,8 +127,7 @@ await page.locator('.lost').waitFor({ state: 'detached' });
 await says('All 3 nodes are healthy.');
 out('saw all come back');
 
-await sender.close();
-await sorter.close();
+await client.close();
 await browser.close();
 if (faults.length > 0) {
   process.stderr.write(`the browser complained:\n${faults.join('\n')}\n`);

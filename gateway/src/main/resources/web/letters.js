@@ -1,7 +1,7 @@
 // Dead letters by cause: what is in them, what is wrong with them, and ways out.
 import { html, nothing } from './lit-html.js';
 import { headerRows } from './amqp.js';
-import { ROOT, get, mayWrite, part, post } from './api.js';
+import { ROOT, Refused, get, mayWrite, part, post } from './api.js';
 import { count, day, time } from './figures.js';
 import { groupLabel } from './mqtt.js';
 import { ask, attempt, head, nothingHere, redraw, shownName, tell } from './parts.js';
@@ -13,23 +13,52 @@ const JOB_PAUSE_MILLIS = 500;
 const DROPPED_AT_ONCE_MAX = 100;
 
 /** The letter that is looked at, of one cause: its place among them, and how each page before was found. */
-let open = { key: '', cursors: [''], letter: null, next: null, marks: new Map(), edits: [] };
+let open = { key: '', revision: '', cursors: [''], letter: null, next: null, marks: new Map(), edits: [] };
 
 export const letters = { read, title: () => t.places.letters, view };
 
 const keyOf = cause => `${cause.station}\n${cause.cause}`;
-const addressOf = cause => `${ROOT}/dead-letters?of=${part(cause.station)}&cause=${part(cause.cause)}`;
+/** @param {{ count: number, lastMillis: number }} cause */
+const revisionOf = cause => `${cause.count} ${cause.lastMillis}`;
+/** @param {string | null} station */
+const stationFilter = station => (station ? `&station=${part(station)}` : '');
+const addressOf = (cause, station) => `${ROOT}/dead-letters?of=${part(cause.station)}&cause=${part(cause.cause)}${stationFilter(station)}`;
 const words = cause => cause.cause || t.letters.past(cause.deliveries);
 
 async function read({ query }) {
   const station = query.get('station');
-  const list = await get(`deadletters?limit=1&causeIds=0${station ? `&station=${part(station)}` : ''}`);
+  const list = await get(`deadletters?limit=1&causeIds=0${stationFilter(station)}`);
   const wanted = `${query.get('of')}\n${query.get('cause')}`;
   const chosen = list.causes.find(cause => keyOf(cause) === wanted) ?? list.causes[0] ?? null;
-  if (chosen && open.key !== keyOf(chosen)) {
+  if (chosen && (open.key !== keyOf(chosen) || await isOpenLetterGone(revisionOf(chosen)))) {
     open = await letterAt(chosen, ['']);
   }
-  return { ...list, chosen };
+  return { ...list, chosen, station };
+}
+
+/**
+ * The open dead letter stays while others arrive. It is looked up again only when its cause has changed.
+ * @param {string} revision
+ * @returns {Promise<boolean>}
+ */
+async function isOpenLetterGone(revision) {
+  const shown = open;
+  if (shown.letter === null) {
+    return true;
+  }
+  if (shown.revision !== revision) {
+    try {
+      await get(`deadletters/${shown.letter.id}`);
+    } catch (error) {
+      // A user who cannot read every station gets 403 for an unknown ID.
+      if (error instanceof Refused && [403, 404].includes(error.status)) {
+        return true;
+      }
+      throw error;
+    }
+    shown.revision = revision;
+  }
+  return false;
 }
 
 /** @param cursors of the letters up to this one */
@@ -42,7 +71,7 @@ async function letterAt(cause, cursors) {
   const marks = new Map(compared.fields.filter(field => field.mark === 'type' || field.mark === 'missing')
     .map(field => [field.path, field.mark === 'type' ? t.letters.expected(field.expected) : t.letters.missing]));
   const mended = compared.fields.filter(field => field.mark === 'type').map(field => field.path);
-  return { key: keyOf(cause), cursors, letter: letter ?? null, fields, next, marks, edits: compared.edits, mended };
+  return { key: keyOf(cause), revision: revisionOf(cause), cursors, letter: letter ?? null, fields, next, marks, edits: compared.edits, mended };
 }
 
 const turn = (cause, cursors) => attempt(async () => {
@@ -101,14 +130,14 @@ async function dropAll(cause) {
 const drop = cause => (cause.count <= DROPPED_AT_ONCE_MAX ? attempt(() => dropAll(cause))
   : () => ask(t.letters.dropTitle(cause.count), html`<p>${t.letters.dropText}</p>`, t.letters.drop(cause.count), () => dropAll(cause)));
 
-function view({ causes, total, keptHours, chosen }) {
+function view({ causes, total, keptHours, chosen, station }) {
   if (total === 0 || chosen === null) {
     return html`${head(t.letters.title(0), '')}${nothingHere(t.letters.title(0), t.letters.none)}`;
   }
   return html`${head(t.letters.title(total), t.letters.causes(causes.length, t.letters.days(keptHours)))}
     <div class="columns">
       <ul class="card minor causes">${causes.map(cause => html`<li class=${cause === chosen ? 'on' : ''}>
-        <a href=${addressOf(cause)} aria-current=${cause === chosen ? 'true' : nothing}><b class="bad">${count(cause.count)}</b>
+        <a href=${addressOf(cause, station)} aria-current=${cause === chosen ? 'true' : nothing}><b class="bad">${count(cause.count)}</b>
           <span><b>${words(cause)}</b><span class="muted small">${shownName(cause.station)} · ${cause.groups.length === 0 ? t.letters.refused : t.letters.gaveUp(cause.groups.map(groupLabel))}</span></span>
           <time class="mono faint" title=${day(cause.lastMillis)}>${time(cause.lastMillis)}</time></a></li>`)}</ul>
       ${open.letter ? letter(chosen) : nothing}
