@@ -1,14 +1,17 @@
 package dev.stationmaster.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.metadata.DeadLetterStore;
+import dev.stationmaster.metadata.Job;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.TagStore;
 import dev.stationmaster.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -83,6 +86,7 @@ class FailedChangesTest {
         SoftAssertions softly = new SoftAssertions();
         int errors = 0;
         for (ApiEndpoint<?, ?> route : examples.routes()) {
+            awaitJobs();
             ChangeExamples.Example example = examples.prepare(route);
             String before = state();
             fault.accept(true);
@@ -102,6 +106,13 @@ class FailedChangesTest {
         }
         softly.assertThat(errors).as("routes that met the fault").isGreaterThan(10);
         softly.assertAll();
+    }
+
+    /// A resend that an earlier example has started changes the state in the background.
+    private void awaitJobs() {
+        await().pollDelay(Duration.ZERO)
+                .until(() -> gateway.metadata.jobs().list(Long.MAX_VALUE, 1_000).stream()
+                        .noneMatch(job -> job.state() == Job.State.RUNNING));
     }
 
     private String state() {
