@@ -60,7 +60,7 @@ export const PARTS = [
   { name: "hosts", classes: ["HostOperationsTest", "LocalLoginTest"], tools: ["iproute"], needsRoot: true },
   { name: "kubernetes", classes: ["HelmChartTest", "KubernetesTest"], tools: ["iproute", "kubernetes"], needsRoot: true },
   { name: "scaling", classes: ["ScalingUnderLoadTest", "FiveNodeTest", "CrashRoundsTest", "ConsumerRoundsTest", "KeyOrderWorkersTest", "LifecycleTest"], tools: ["cc"] },
-  { name: "upgrades", classes: ["UpgradeTest", "ReleasedClientsTest", "StoredDataTest", "StoredBackupTest"], tools: ["cc", "release-1bffbb1f", "release-e08d671d", "release-584dd6ee"] },
+  { name: "upgrades", classes: ["UpgradeTest", "ReleasedClientsTest", "StoredDataTest", "StoredBackupTest"], tools: ["cc", "release-1bffbb1f", "release-e08d671d", "release-584dd6ee", "release-68a33c26"] },
   { name: "accounting", classes: ["AccountingTest"] },
   { name: "replay", classes: ["ResendClientsTest", "ReplayFaultsTest"], tools: ["memphis-py", "go-client"] },
   { name: "simulation", classes: ["SimulationTest", "KeyOrderSimulationTest", "RatisFaultsTest"] },

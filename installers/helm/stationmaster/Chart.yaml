@@ -2,7 +2,7 @@ apiVersion: v2
 name: stationmaster
 description: A message broker for Memphis.dev, NATS, MQTT, AMQP and gRPC clients
 type: application
-version: 0.5.0
-appVersion: 0.5.0
+version: 0.6.0
+appVersion: 0.6.0
 kubeVersion: ">=1.27.0-0"
 icon: data:image/svg+xml;base64,PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCA2NCA2NCI+CiAgPHJlY3QgeD0iNCIgeT0iNCIgd2lkdGg9IjU2IiBoZWlnaHQ9IjU2IiByeD0iMTMiIGZpbGw9IiNmNGY2ZjkiIHN0cm9rZT0iI2M1Y2RkNiIvPgogIDxjaXJjbGUgY3g9IjMyIiBjeT0iMzIiIHI9IjE1IiBmaWxsPSJub25lIiBzdHJva2U9IiMwYTZlZDEiIHN0cm9rZS13aWR0aD0iNiIvPgogIDxwYXRoIGQ9Ik0xMCAzMmg0NCIgc3Ryb2tlPSIjNTY2MzcxIiBzdHJva2Utd2lkdGg9IjUiLz4KPC9zdmc+Cg==
