@@ -2,6 +2,7 @@ package dev.stationmaster.metadata;
 
 import dev.stationmaster.metadata.embedded.DatabaseCopy;
 import dev.stationmaster.metadata.embedded.EmbeddedPostgres;
+import dev.stationmaster.metadata.embedded.InstalledPrograms;
 import dev.stationmaster.metadata.embedded.SharedMemory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,11 @@ public interface EmbeddedDatabase {
 
     /// Where stores find it.
     MetadataConfig connection();
+
+    /// As [#dump(Config)], with this database's programs.
+    default Path dump() {
+        throw new UnsupportedOperationException("This database cannot be dumped");
+    }
 
     record Running(ProcessHandle process, CompletableFuture<Integer> exit) {}
 
@@ -60,6 +66,20 @@ public interface EmbeddedDatabase {
     /// template is unusable, the database is initialized as usual.
     static EmbeddedDatabase of(Config config, Path template) {
         return new EmbeddedPostgres(config, template);
+    }
+
+    /// As [#of(Config)], with programs that the user has installed in `binariesDirectory`. They are only read.
+    static EmbeddedDatabase ofInstalled(Config config) {
+        return EmbeddedPostgres.ofInstalled(config);
+    }
+
+    /// Finds and checks an installation of PostgreSQL, without writing to it.
+    ///
+    /// @param directory its `bin` directory, or the parent of that
+    /// @return the `binariesDirectory` for [#ofInstalled]
+    /// @throws EmbeddedDatabaseException if a program is missing, or is not of the bundled major version
+    static Path findInstalled(Path directory) {
+        return InstalledPrograms.find(directory);
     }
 
     /// Creates and migrates a new database, stops it, and saves it in the file `template`.

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.boot;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.contract.EventView;
@@ -24,12 +25,12 @@ public final class GatewayMain {
     private GatewayMain() {}
 
     public static void main(String[] args) {
-        System.exit(GatewayProcess.run(args, System.getenv(), System.in, prepare()));
+        System.exit(GatewayProcess.run(args, Variables.all(), System.in, prepare()));
     }
 
     /// Runs the gateway as a service, which ignores stdin, and returns the exit code.
     public static int serve(GatewayConfig config) {
-        return GatewayProcess.run(() -> config, System.getenv(), Optional.empty(), prepare());
+        return GatewayProcess.run(() -> config, Variables.all(), Optional.empty(), prepare());
     }
 
     /// Returns the stream for the ready line.

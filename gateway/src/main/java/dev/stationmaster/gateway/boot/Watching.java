@@ -10,15 +10,14 @@ import dev.stationmaster.gateway.station.RecordingSettings;
 import dev.stationmaster.gateway.watch.RowWatch;
 import dev.stationmaster.gateway.watch.Watch;
 import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +29,7 @@ record Watching(
         Notifier notifier,
         History history,
         Events events,
-        Optional<Path> temporary)
+        Optional<OwnedDirectory> temporary)
         implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Watching.class);
 
@@ -44,9 +43,12 @@ record Watching(
             Seal seal,
             BooleanSupplier isPrimary)
             throws IOException {
-        Path folder = dataDirectory.isPresent()
-                ? Files.createDirectories(dataDirectory.get().resolve("gateway"))
-                : Files.createTempDirectory("stationmaster-gateway-");
+        Optional<OwnedDirectory> temporary = dataDirectory.isPresent()
+                ? Optional.empty()
+                : Optional.of(OwnedDirectory.createTemporary("stationmaster-gateway-"));
+        Path folder = temporary.isPresent()
+                ? temporary.get().path()
+                : Files.createDirectories(dataDirectory.orElseThrow().resolve("gateway"));
         Events events = Events.open(folder.resolve("events"), System.currentTimeMillis());
         History history = History.open(folder.resolve("history"));
         RowWatch rows = new RowWatch(metadata, events, folder);
@@ -58,7 +60,7 @@ record Watching(
                 new Notifier(metadata, events, watch::look, seal, folder, isPrimary),
                 history,
                 events,
-                dataDirectory.isPresent() ? Optional.empty() : Optional.of(folder));
+                temporary);
     }
 
     /// `host:port` of each node, as the cluster last reported; empty before its first report. Never blocks.
@@ -90,12 +92,9 @@ record Watching(
         temporary.ifPresent(Watching::remove);
     }
 
-    private static void remove(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
-            List<Path> deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
-            for (Path file : deepestFirst) {
-                Files.deleteIfExists(file);
-            }
+    private static void remove(OwnedDirectory folder) {
+        try {
+            folder.delete();
         } catch (IOException e) {
             log.debug("Failed to delete {}: {}", folder, e.toString());
         }

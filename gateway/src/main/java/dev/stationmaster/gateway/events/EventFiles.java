@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,7 +83,7 @@ final class EventFiles {
     /// Oldest first, for their names are the numbers of their first events, all of one length.
     private List<Path> files() throws IOException {
         try (Stream<Path> list = Files.list(directory)) {
-            return list.filter(file -> file.getFileName().toString().endsWith(ENDING))
+            return list.filter(file -> file.getFileName().toString().matches("\\d{19}" + Pattern.quote(ENDING)))
                     .sorted()
                     .toList();
         }

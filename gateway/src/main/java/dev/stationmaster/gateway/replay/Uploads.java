@@ -171,8 +171,8 @@ public final class Uploads {
     /// @param inUse tells the IDs to keep; called only if some upload is that old
     void sweep(Instant now, Supplier<Set<String>> inUse) {
         FileTime limit = FileTime.from(now.minus(RETENTION));
-        List<Path> old = list(root).stream()
-                .flatMap(user -> list(user).stream())
+        List<Path> old = listIds(root)
+                .flatMap(Uploads::listIds)
                 .filter(upload -> upload.toFile().lastModified() < limit.toMillis())
                 .toList();
         Set<String> kept = old.isEmpty() ? Set.of() : inUse.get();
@@ -188,6 +188,12 @@ public final class Uploads {
         return root.resolve(UUID.nameUUIDFromBytes(user.getBytes(StandardCharsets.UTF_8))
                         .toString())
                 .resolve(id);
+    }
+
+    /// The directories of users and of uploads are both named by a UUID.
+    private static Stream<Path> listIds(Path directory) {
+        return list(directory).stream()
+                .filter(entry -> ID.matcher(entry.getFileName().toString()).matches());
     }
 
     private static List<Path> list(Path directory) {

@@ -1,8 +1,11 @@
 package dev.stationmaster.metadata.embedded;
 
+import dev.stationmaster.metadata.DirectoryKind;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
 import dev.stationmaster.metadata.FileReplacement;
+import dev.stationmaster.metadata.ForeignEntriesException;
 import dev.stationmaster.metadata.OperatingSystem;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -15,7 +18,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -38,6 +40,7 @@ final class Binaries {
 
     private final Path directory;
     private final Path prepared;
+    private final boolean isInstalled;
 
     Binaries(Path directory) {
         this(
@@ -48,8 +51,27 @@ final class Binaries {
 
     /// @param prepared where the build of a checkout may have left them unpacked, to be copied
     Binaries(Path directory, Path prepared) {
+        this(directory, prepared, false);
+    }
+
+    private Binaries(Path directory, Path prepared, boolean isInstalled) {
         this.directory = directory;
         this.prepared = prepared;
+        this.isInstalled = isInstalled;
+    }
+
+    /// Programs that the user has installed, which are only read.
+    static Binaries installed(Path directory) {
+        return new Binaries(directory, directory, true);
+    }
+
+    /// Makes the programs available.
+    ///
+    /// @param mayLink whether they need not outlast the next build
+    void prepare(boolean mayLink) {
+        if (!isInstalled && !(mayLink && tryLink())) {
+            unpack();
+        }
     }
 
     /// Unpacks aside and renames, so that a directory is whole or absent. It is unpacked anew where files are
@@ -71,10 +93,13 @@ final class Binaries {
                 return;
             }
             Path aside = directory.resolveSibling(directory.getFileName() + ".unpacking");
-            delete(aside);
+            OwnedDirectory.requireClaimable(directory, DirectoryKind.POSTGRES);
+            clear(aside);
+            // The marker lets the next start delete an incomplete copy.
+            Files.createFile(Files.createDirectories(aside).resolve(DirectoryKind.POSTGRES.marker()));
             Binaries original = new Binaries(prepared);
             if (original.isUnpacked(content) && original.isIntact()) {
-                Files.createDirectories(aside.toAbsolutePath().getParent());
+
                 original.copyTo(aside);
             } else {
                 List<String> list = new ArrayList<>(List.of(content));
@@ -83,7 +108,7 @@ final class Binaries {
                 Files.write(aside.resolve(LIST), list, StandardCharsets.ISO_8859_1);
             }
             Files.writeString(aside.resolve(CHECKSUM), checksum(aside));
-            delete(directory);
+            clear(directory);
             FileReplacement.replace(aside, directory);
         } catch (IOException cause) {
             throw new EmbeddedDatabaseException(
@@ -117,12 +142,15 @@ final class Binaries {
         return archive + " " + content.available() + (isWindows() ? " with Visual C++" : "");
     }
 
-    /// The same programs in a directory that is not there yet.
+    /// The same programs in a new directory.
     Binaries copyTo(Path target) throws IOException {
         Path source = directory.toRealPath();
         try (Stream<Path> walk = Files.walk(source)) {
             for (Path path : walk.toList()) {
-                Files.copy(path, target.resolve(source.relativize(path)), LinkOption.NOFOLLOW_LINKS);
+                Path copy = target.resolve(source.relativize(path));
+                if (!Files.exists(copy)) {
+                    Files.copy(path, copy, LinkOption.NOFOLLOW_LINKS);
+                }
             }
         }
         return new Binaries(target);
@@ -132,14 +160,12 @@ final class Binaries {
         return directory.resolve("bin").resolve(isWindows() ? name + ".exe" : name);
     }
 
-    static void delete(Path tree) throws IOException {
-        if (!Files.exists(tree)) {
-            return;
-        }
-        try (Stream<Path> walk = Files.walk(tree)) {
-            for (Path path : walk.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
+    /// Deletes programs or a database that an earlier run has left.
+    ///
+    /// @throws ForeignEntriesException if nothing shows that they are ours
+    static void clear(Path leftover) throws IOException {
+        if (Files.exists(leftover, LinkOption.NOFOLLOW_LINKS)) {
+            OwnedDirectory.claim(leftover, DirectoryKind.POSTGRES).delete();
         }
     }
 

@@ -3,8 +3,10 @@ package dev.stationmaster.metadata.embedded;
 import dev.stationmaster.metadata.DurableFiles;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
+import dev.stationmaster.metadata.OwnedDirectory;
 import dev.stationmaster.metadata.OwnerOnly;
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,12 +35,12 @@ final class DatabaseFiles {
         Path aside = staging(data);
         Path passwordFile = data.resolveSibling(data.getFileName() + ".password");
         try {
-            Binaries.delete(aside);
+            Binaries.clear(aside);
             OwnerOnly.maybeRestrict(Files.createDirectories(aside));
             Files.deleteIfExists(passwordFile);
             OwnerOnly.write(passwordFile, config.password());
             initialise(aside, passwordFile, user);
-            Files.deleteIfExists(data);
+            removeIfEmpty(data);
             DurableFiles.replace(aside, data);
         } catch (IOException cause) {
             throw new EmbeddedDatabaseException(
@@ -47,6 +49,18 @@ final class DatabaseFiles {
                     cause);
         } finally {
             passwordFile.toFile().delete();
+        }
+    }
+
+    private static void removeIfEmpty(Path data) throws IOException {
+        try {
+            if (Files.isDirectory(data)) {
+                Files.delete(data);
+            } else if (Files.exists(data)) {
+                throw new IOException("it is not a directory; move it away");
+            }
+        } catch (DirectoryNotEmptyException e) {
+            throw new IOException("it is not empty, but contains no database; move it away", e);
         }
     }
 
@@ -59,11 +73,11 @@ final class DatabaseFiles {
     /// read more in it than a name, programs copied elsewhere do this one job.
     private void initialise(Path directory, Path passwordFile, String user) throws IOException {
         if (!isPlainToShell(binaries.program("initdb"))) {
-            Path elsewhere = Files.createTempDirectory("stationmaster-");
+            OwnedDirectory elsewhere = OwnedDirectory.createTemporary("stationmaster-");
             try {
-                run(binaries.copyTo(elsewhere.resolve("postgres-bin")), directory, passwordFile, user);
+                run(binaries.copyTo(elsewhere.path().resolve("postgres-bin")), directory, passwordFile, user);
             } finally {
-                Binaries.delete(elsewhere);
+                elsewhere.delete();
             }
             return;
         }

@@ -3,6 +3,7 @@ package dev.stationmaster.metadata.embedded;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
 import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.OwnedDirectory;
 import dev.stationmaster.metadata.OwnerOnly;
 import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
 import java.io.BufferedOutputStream;
@@ -69,8 +70,14 @@ record DatabaseTemplate(Path file) {
         if (!config.isDisposable() || Files.exists(data)) {
             return;
         }
+        OwnedDirectory created;
         try {
-            OwnerOnly.maybeRestrict(Files.createDirectory(data));
+            created = OwnedDirectory.create(data);
+        } catch (IOException cause) {
+            throw failure(cause);
+        }
+        try {
+            OwnerOnly.maybeRestrict(data);
             extract(data.toAbsolutePath().normalize());
             List<String> command = new ArrayList<>(CommandPrefix.words());
             command.addAll(ServerSettings.singleUser(binaries.program("postgres"), config));
@@ -79,7 +86,7 @@ record DatabaseTemplate(Path file) {
         } catch (IOException | IllegalArgumentException unusable) {
             LOG.info("Not using the database template {}: {}", file, unusable.toString());
             try {
-                Binaries.delete(data);
+                created.delete();
             } catch (IOException cause) {
                 throw failure(cause);
             }

@@ -57,27 +57,35 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
 
     /// See [EmbeddedDatabase#of(Config, Path)].
     public EmbeddedPostgres(Config config, Path template) {
-        this(config, OperatingSystem.current(), Optional.of(template));
+        this(config, OperatingSystem.current(), new Binaries(config.binariesDirectory()), Optional.of(template));
     }
 
     EmbeddedPostgres(Config config, OperatingSystem system) {
-        this(config, system, Optional.empty());
+        this(config, system, new Binaries(config.binariesDirectory()), Optional.empty());
     }
 
-    private EmbeddedPostgres(Config config, OperatingSystem system, Optional<Path> template) {
+    EmbeddedPostgres(Config config, Binaries binaries) {
+        this(config, OperatingSystem.current(), binaries, Optional.empty());
+    }
+
+    private EmbeddedPostgres(Config config, OperatingSystem system, Binaries binaries, Optional<Path> template) {
         this.template = template;
         this.system = system;
         this.config = config;
-        this.binaries = new Binaries(config.binariesDirectory());
+        this.binaries = binaries;
+    }
+
+    /// See [EmbeddedDatabase#ofInstalled].
+    public static EmbeddedPostgres ofInstalled(Config config) {
+        return new EmbeddedPostgres(config, Binaries.installed(config.binariesDirectory()));
     }
 
     @Override
     public void start() {
-        if (!config.isDisposable() || !binaries.tryLink()) {
-            binaries.unpack();
-        }
+        binaries.prepare(config.isDisposable());
         endLeftOver();
-        new MajorUpgrade(config).prepareStart();
+        requireNoOtherServer();
+        new MajorUpgrade(config, binaries).prepareStart();
         template.ifPresent(file -> new DatabaseTemplate(file).maybeCopy(config, binaries));
         new DatabaseFiles(config, binaries).make(USER);
         if (system != OperatingSystem.WINDOWS) {
@@ -125,20 +133,34 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
         new DatabaseTemplate(file).write(config.dataDirectory());
     }
 
-    /// See [EmbeddedDatabase#dump].
+    @Override
     public Path dump() {
-        return new MajorUpgrade(config).writeDump();
+        return new MajorUpgrade(config, binaries).writeDump();
     }
 
     /// Ends a server that a dead owner left on this data.
     public boolean endLeftOver() {
         Optional<ProcessHandle> process =
-                PostmasterFile.read(config.dataDirectory()).flatMap(file -> file.process(config.dataDirectory()));
+                runningServer().filter(_ -> ServerSettings.wereUsedIn(config.dataDirectory()));
         process.ifPresent(left -> {
             LOG.warn("Stopping an orphaned PostgreSQL (pid {}) that is using {}", left.pid(), config.dataDirectory());
             end(left, LEFT_OVER_PATIENCE);
         });
         return process.isPresent();
+    }
+
+    private Optional<ProcessHandle> runningServer() {
+        return PostmasterFile.read(config.dataDirectory()).flatMap(file -> file.process(config.dataDirectory()));
+    }
+
+    private void requireNoOtherServer() {
+        Optional<ProcessHandle> other = runningServer().filter(_ -> !ServerSettings.wereUsedIn(config.dataDirectory()));
+        if (other.isPresent()) {
+            throw new EmbeddedDatabaseException(
+                    "SM-DATABASE-FOREIGN",
+                    "A PostgreSQL server (pid " + other.get().pid() + ") that Stationmaster did not start is using "
+                            + config.dataDirectory() + "; stop it, or use another data directory");
+        }
     }
 
     @Override

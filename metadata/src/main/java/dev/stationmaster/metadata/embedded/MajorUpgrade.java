@@ -24,11 +24,13 @@ final class MajorUpgrade {
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
 
     private final EmbeddedDatabase.Config config;
+    private final Binaries binaries;
     private final Path data;
     private final Path dump;
 
-    MajorUpgrade(EmbeddedDatabase.Config config) {
+    MajorUpgrade(EmbeddedDatabase.Config config, Binaries binaries) {
         this.config = config;
+        this.binaries = binaries;
         this.data = config.dataDirectory();
         this.dump = sibling("-dump.zip");
     }
@@ -38,7 +40,7 @@ final class MajorUpgrade {
         if (!Files.exists(data.resolve("PG_VERSION"))) {
             throw new EmbeddedDatabaseException("SM-DATABASE-DUMP", "No embedded database was found in " + data);
         }
-        EmbeddedPostgres server = new EmbeddedPostgres(config);
+        EmbeddedPostgres server = new EmbeddedPostgres(config, binaries);
         Path partial = sibling("-dump.partial");
         server.start();
         try {
@@ -108,10 +110,12 @@ final class MajorUpgrade {
     /// Returns a new, stopped database with the dump's contents.
     private Path loadDump() throws IOException, SQLException {
         Path upgraded = sibling("-upgrade");
-        EmbeddedPostgres server = new EmbeddedPostgres(new EmbeddedDatabase.Config(
-                upgraded, config.binariesDirectory(), config.port(), config.password(), config.logFile()));
+        EmbeddedPostgres server = new EmbeddedPostgres(
+                new EmbeddedDatabase.Config(
+                        upgraded, config.binariesDirectory(), config.port(), config.password(), config.logFile()),
+                binaries);
         server.endLeftOver();
-        Binaries.delete(upgraded);
+        Binaries.clear(upgraded);
         try {
             server.start();
             DatabaseDump.load(dump, server.connection());

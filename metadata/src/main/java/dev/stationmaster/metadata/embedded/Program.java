@@ -28,12 +28,12 @@ final class Program {
     /// Blocks until it has ended; an interrupt ends it.
     ///
     /// @throws IOException with the program's own words when it failed
-    static void run(List<String> command, Duration timeout) throws IOException {
-        run(command, "", timeout);
+    static String run(List<String> command, Duration timeout) throws IOException {
+        return run(command, "", timeout);
     }
 
     /// @param input a few lines at most, which fit into the pipe
-    static void run(List<String> command, String input, Duration timeout) throws IOException {
+    static String run(List<String> command, String input, Duration timeout) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (OutputStream out = process.getOutputStream()) {
             out.write(input.getBytes(StandardCharsets.UTF_8));
@@ -53,6 +53,7 @@ final class Program {
         if (process.exitValue() != 0) {
             throw new IOException(reason(output.join(), process.exitValue()));
         }
+        return output.join();
     }
 
     /// At SIGTERM, `initdb` finishes its current step and cleans up. Killing the server that it runs would leave a

@@ -2,7 +2,9 @@ package dev.stationmaster.metadata.embedded;
 
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.OperatingSystem;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +106,21 @@ final class ServerSettings {
         List<String> lines = new ArrayList<>(List.of("port = " + config.port()));
         settings(config).forEach(setting -> lines.add(setting.getKey() + " = '" + setting.getValue() + "'"));
         return lines;
+    }
+
+    /// Whether the latest server of a data directory was started with these settings, by any release. PostgreSQL
+    /// records its command line there; on Windows the settings are in a file.
+    static boolean wereUsedIn(Path dataDirectory) {
+        return contains(dataDirectory.resolve("postmaster.opts"), "\"cluster_name=stationmaster\"")
+                || contains(dataDirectory.resolve("postgresql.auto.conf"), "cluster_name = 'stationmaster'");
+    }
+
+    private static boolean contains(Path file, String text) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1).contains(text);
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private static Stream<Map.Entry<String, String>> settings(EmbeddedDatabase.Config config) {

@@ -2,6 +2,7 @@ package dev.stationmaster.metadata.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.stationmaster.metadata.EmbeddedDatabase;
@@ -28,6 +29,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -71,6 +73,71 @@ class EmbeddedPostgresTest {
     @AfterEach
     void stop() {
         EmbeddedDatabase.endLeftOver(config);
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there only pg_ctl can start a server")
+    void aServerThatTheUserHasStartedIsNotStopped() throws Exception {
+        copyInitialised();
+        List<String> command = new ArrayList<>(CommandPrefix.words());
+        command.addAll(List.of(
+                new Binaries(TestDatabase.binaries()).program("postgres").toString(),
+                "-D",
+                config.dataDirectory().toString(),
+                "-p",
+                "" + config.port(),
+                "-h",
+                "127.0.0.1",
+                "-k",
+                ""));
+        Process server = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("own.log").toFile())
+                .start();
+        try {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> PostmasterFile.read(config.dataDirectory())
+                            .filter(PostmasterFile::isReady)
+                            .isPresent());
+
+            assertThat(EmbeddedDatabase.endLeftOver(config)).isFalse();
+            assertThatThrownBy(database::start)
+                    .hasMessageContaining("(pid " + server.pid() + ") that Stationmaster did not start");
+            assertThat(server.isAlive()).isTrue();
+        } finally {
+            server.destroy();
+            server.waitFor();
+        }
+    }
+
+    @Test
+    void installedProgramsAreUsedAndOnlyRead() throws Exception {
+        Path installed = directory.resolve("installed");
+        new Binaries(TestDatabase.binaries()).copyTo(installed);
+        Files.delete(installed.resolve("unpacked"));
+        Path notes = Files.writeString(installed.resolve("notes.txt"), "mine");
+        copyInitialised();
+
+        database = EmbeddedDatabase.ofInstalled(new EmbeddedDatabase.Config(
+                config.dataDirectory(),
+                EmbeddedDatabase.findInstalled(installed.resolve("bin")),
+                config.port(),
+                config.password(),
+                config.logFile()));
+        database.start();
+        database.stop(Duration.ofSeconds(60));
+
+        assertThat(notes).hasContent("mine");
+        assertThat(installed.resolve("unpacked")).doesNotExist();
+    }
+
+    @Test
+    void theBundledProgramsDoNotReplaceAnotherDirectory() throws Exception {
+        Path notes = Files.writeString(directory.resolve("notes.txt"), "mine");
+
+        assertThatThrownBy(new Binaries(directory, TestDatabase.binaries())::unpack)
+                .hasMessageContaining("'notes.txt'");
+        assertThat(notes).hasContent("mine");
     }
 
     @Test

@@ -1,16 +1,23 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.DataDirectory;
-import java.nio.file.InvalidPathException;
+import dev.stationmaster.desktop.cluster.DefaultDataDirectory;
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.input.UserPaths;
+import dev.stationmaster.engine.input.Variables;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// What every command takes.
 final class Common {
+    private static final AtomicBoolean HAS_PRINTED_NOTICE = new AtomicBoolean();
+
     @Option(
             names = "--data",
             paramLabel = "DIR",
@@ -28,12 +35,12 @@ final class Common {
                 common.json = true;
             } else if (arguments.get(i).equals("--data") && common.data == null && i + 1 < arguments.size()) {
                 String path = arguments.get(++i);
-                if (path.isBlank() || path.startsWith("-")) {
+                if (path.startsWith("-")) {
                     return Optional.empty();
                 }
                 try {
-                    common.data = Path.of(path);
-                } catch (InvalidPathException _) {
+                    common.data = UserPaths.parse(path);
+                } catch (InvalidInputException _) {
                     return Optional.empty();
                 }
             } else {
@@ -44,7 +51,14 @@ final class Common {
     }
 
     DataDirectory data() {
-        return data == null ? DataDirectory.standard(System.getenv()) : new DataDirectory(data);
+        if (data != null) {
+            return new DataDirectory(data);
+        }
+        DefaultDataDirectory standard = DefaultDataDirectory.of(OperatingSystem.current(), Variables.all());
+        standard.notice()
+                .filter(_ -> !HAS_PRINTED_NOTICE.getAndSet(true))
+                .ifPresent(text -> Output.stderr().printNotice(text));
+        return standard.data();
     }
 
     boolean json() {

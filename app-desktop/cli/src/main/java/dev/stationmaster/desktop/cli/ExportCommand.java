@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Export stored messages to a file, oldest first, without consuming them.",
-            "Messages stored after the export starts are not included. FILE is written as FILE.part and renamed when complete.",
+            "Messages stored after the export starts are not included. FILE is written as FILE.stationmaster-part and renamed when complete.",
             "",
             "Formats:",
             "  jsonl  One JSON object per line, lossless. Fields: partition, sequence, stored (UTC), subject,",

@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.cluster.HostCertificates;
 import dev.stationmaster.desktop.cluster.HostChanges;
 import dev.stationmaster.desktop.cluster.HostFiles;
 import dev.stationmaster.desktop.cluster.HostsPlan;
+import dev.stationmaster.engine.input.Variables;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -240,6 +241,6 @@ final class HostsCommand extends CommandGroup {
     }
 
     private static String variable(String name) {
-        return System.getenv().getOrDefault(name, "");
+        return Variables.get(name).orElse("");
     }
 }

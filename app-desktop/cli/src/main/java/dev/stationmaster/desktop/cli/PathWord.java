@@ -1,22 +1,19 @@
 package dev.stationmaster.desktop.cli;
 
-import java.nio.file.InvalidPathException;
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.input.UserPaths;
 import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// A path as a word of the command line. An empty one is mostly a variable that is not set, and would be the
-/// current folder.
+/// Converts the paths of the command line.
 final class PathWord implements ITypeConverter<Path> {
     @Override
     public Path convert(String word) {
-        if (word.isBlank()) {
-            throw new TypeConversionException("the path is empty; check for an unset variable");
-        }
         try {
-            return Path.of(word);
-        } catch (InvalidPathException cause) {
-            throw new TypeConversionException("'" + word + "' is not a valid path: " + cause.getReason());
+            return UserPaths.parse(word);
+        } catch (InvalidInputException invalid) {
+            throw new TypeConversionException(String.valueOf(invalid.getMessage()));
         }
     }
 }

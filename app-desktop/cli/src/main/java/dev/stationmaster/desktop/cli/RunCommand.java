@@ -4,6 +4,7 @@ import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.ClusterOptions;
 import dev.stationmaster.desktop.cluster.ProtocolChoice;
 import dev.stationmaster.desktop.cluster.TemporaryCluster;
+import dev.stationmaster.engine.input.Variables;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +93,7 @@ final class RunCommand implements Callable<Integer> {
                 .nodes(Optional.ofNullable(nodes))
                 .token(Optional.ofNullable(token))
                 .build();
-        UserProgram program = UserProgram.find(command, System.getenv());
+        UserProgram program = UserProgram.find(command, Variables.all());
         TemporaryStart start = TemporaryStart.launch(options, definitions);
         try (TemporaryCluster cluster = start.cluster()) {
             // For a signal during the start; later ones go to the command.

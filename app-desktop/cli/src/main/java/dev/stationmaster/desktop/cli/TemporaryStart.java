@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.cluster.StartedCluster;
 import dev.stationmaster.desktop.cluster.TemporaryCluster;
 import dev.stationmaster.desktop.cluster.TemporaryDirectory;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.gateway.contract.DefinitionsRequest;
 import java.net.URI;
@@ -34,7 +35,7 @@ final class TemporaryStart {
 
     /// A new directory, free ports on the loopback address, and by default a random password and all protocols.
     static ClusterOptionsBuilder options(@Nullable String password, ProtocolChoice protocols) {
-        return ClusterOptions.builder(TemporaryDirectory.choose(System.getenv()))
+        return ClusterOptions.builder(TemporaryDirectory.choose(Variables.all()))
                 .host(ClusterOptions.LOOPBACK)
                 .portsAuto(true)
                 .password(Optional.of(password == null ? TemporaryCluster.randomPassword() : password))

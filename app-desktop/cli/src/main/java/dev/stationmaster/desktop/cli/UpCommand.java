@@ -18,6 +18,7 @@ import dev.stationmaster.desktop.cluster.SupervisorLog;
 import dev.stationmaster.desktop.cluster.TemporaryCluster;
 import dev.stationmaster.desktop.cluster.TemporarySupervisor;
 import dev.stationmaster.desktop.cluster.TlsChoice;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.gateway.Environment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -199,9 +200,11 @@ final class UpCommand implements Callable<Integer> {
             throw ClusterException.wrongUsage("--definitions requires --temporary. For another cluster, run"
                     + " 'stationmaster definitions apply' after the start");
         }
-        ClusterOptions options = options();
+        DataDirectory data = common.data();
+        data.requireClaimable();
+        ClusterOptions options = options(data);
         if (supervisesTemporary) {
-            new TemporarySupervisor(options, programs())
+            new TemporarySupervisor(options, Programs.STANDARD)
                     .run(
                             started -> Output.stdout().printJson(CommandLineMain.JSON.readTree(started.toJson())),
                             UpCommand::notice);
@@ -257,7 +260,7 @@ final class UpCommand implements Callable<Integer> {
     }
 
     private int supervise(ClusterOptions options, SupervisorLog log) throws InterruptedException {
-        Supervisor supervisor = new Supervisor(options, programs());
+        Supervisor supervisor = new Supervisor(options, Programs.STANDARD);
         Thread stop = new Thread(() -> endBySignal(supervisor::stop), "stop");
         Runtime.getRuntime().addShutdownHook(stop);
         if (stopsOnInput) {
@@ -309,18 +312,17 @@ final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private ClusterOptions options() {
+    private ClusterOptions options(DataDirectory data) {
         if (ports != null && !List.of("auto", "free").contains(ports)) {
             throw ClusterException.wrongUsage(
                     "Invalid --ports '" + ports + "': expected auto or free. To set port numbers, use --port-base");
         }
-        return withCommonSettings(ClusterOptions.builder(common.data()))
+        return withCommonSettings(ClusterOptions.builder(data))
                 .host(host)
                 .portsAuto("auto".equals(ports))
                 .movesTakenPorts("free".equals(ports))
                 .bases(portBase == null ? PortBases.NONE : PortBases.parse(portBase))
-                .password(given(password, "STATIONMASTER_PASSWORD")
-                        .or(() -> firstPassword(common.data(), System.getenv())))
+                .password(given(password, "STATIONMASTER_PASSWORD").or(() -> firstPassword(data, Variables.all())))
                 .postgresUrl(given(postgres, "STATIONMASTER_POSTGRES").map(UpCommand::withEnvironment))
                 .token(given(token, "STATIONMASTER_TOKEN"))
                 .protocols(protocolChoice())
@@ -353,21 +355,13 @@ final class UpCommand implements Callable<Integer> {
     private static String withEnvironment(String url) {
         return ExternalDatabase.withCredentials(
                 url,
-                System.getenv().getOrDefault("STATIONMASTER_POSTGRES_USER", ""),
-                System.getenv().getOrDefault("STATIONMASTER_POSTGRES_PASSWORD", ""));
+                Variables.get("STATIONMASTER_POSTGRES_USER").orElse(""),
+                Variables.get("STATIONMASTER_POSTGRES_PASSWORD").orElse(""));
     }
 
     /// The option, or the environment where it is left out.
     private static Optional<String> given(@Nullable String option, String variable) {
-        return Optional.ofNullable(option).or(() -> Optional.ofNullable(System.getenv(variable)));
-    }
-
-    /// Unpacked database programs beside an installation save unpacking them into each data directory.
-    private static Programs programs() {
-        return Optional.ofNullable(System.getenv("STATIONMASTER_POSTGRES_BIN"))
-                .map(path -> new Programs(
-                        Programs.STANDARD.nodeMain(), Programs.STANDARD.gatewayMain(), Optional.of(Path.of(path))))
-                .orElse(Programs.STANDARD);
+        return Optional.ofNullable(option).or(() -> Variables.get(variable));
     }
 
     private static void notice(String text) {

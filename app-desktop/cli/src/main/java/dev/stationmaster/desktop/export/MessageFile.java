@@ -16,8 +16,8 @@ interface MessageFile extends AutoCloseable {
     @Override
     void close() throws IOException;
 
-    /// The name until then.
+    /// The name until then. The next export replaces it, so it must not be one that other programs use.
     static Path unfinished(Path target) {
-        return target.resolveSibling(target.getFileName() + ".part");
+        return target.resolveSibling(target.getFileName() + ".stationmaster-part");
     }
 }

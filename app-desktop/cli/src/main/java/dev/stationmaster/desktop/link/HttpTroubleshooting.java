@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.doctor.Redactor;
 import dev.stationmaster.desktop.doctor.RemoteDoctor;
 import dev.stationmaster.desktop.logs.LogFeed;
 import dev.stationmaster.desktop.logs.LogFilter;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.gateway.api.MonitoringEndpoints;
@@ -66,7 +67,7 @@ public final class HttpTroubleshooting implements TroubleshootingLink {
     public DiagnosticsBundle diagnostics() throws IOException {
         ClusterView view = api.send(ClusterEndpoints.GET.call());
         DiagnosticsBundle bundle = new DiagnosticsBundle(
-                new Redactor(Set.of(api.password()), System.getenv()), RemoteDoctor.findings(view, problems()));
+                new Redactor(Set.of(api.password()), Variables.all()), RemoteDoctor.findings(view, problems()));
         bundle.addCluster(view);
         try {
             bundle.addLogs(this::logs);

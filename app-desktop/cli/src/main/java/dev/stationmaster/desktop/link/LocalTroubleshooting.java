@@ -11,6 +11,7 @@ import dev.stationmaster.desktop.doctor.Redactor;
 import dev.stationmaster.desktop.logs.LogDirectory;
 import dev.stationmaster.desktop.logs.LogFeed;
 import dev.stationmaster.desktop.logs.LogFilter;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.gateway.contract.AttentionView;
@@ -66,7 +67,7 @@ public final class LocalTroubleshooting implements TroubleshootingLink {
         LocalDoctor doctor = LocalDoctor.examine(inspection.data());
         Optional<ClusterView> view = view(doctor);
         DiagnosticsBundle bundle = new DiagnosticsBundle(
-                new Redactor(inspection.secrets(), System.getenv()), doctor.findings(view, () -> problems(doctor)));
+                new Redactor(inspection.secrets(), Variables.all()), doctor.findings(view, () -> problems(doctor)));
         bundle.addJson(
                 "settings.json",
                 "Options of the last start, and memory",

@@ -3,15 +3,18 @@ package dev.stationmaster.desktop.link;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.ClusterOptions;
 import dev.stationmaster.desktop.cluster.DataDirectory;
+import dev.stationmaster.desktop.cluster.DefaultDataDirectory;
 import dev.stationmaster.desktop.cluster.DetachedSupervisor;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
 import dev.stationmaster.desktop.cluster.NetworkChange;
 import dev.stationmaster.desktop.cluster.NetworkSettings;
 import dev.stationmaster.desktop.cluster.PortSurvey;
 import dev.stationmaster.desktop.cluster.StartedCluster;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /// The local cluster behind a supervisor of its own, which is started detached and outlives the console.
 public final class SupervisedCluster implements LocalCluster {
@@ -31,7 +35,9 @@ public final class SupervisedCluster implements LocalCluster {
 
     /// The folder that every program of ours uses on this computer.
     public static SupervisedCluster ofThisUser() {
-        return new SupervisedCluster(DataDirectory.standard(System.getenv()).root());
+        DefaultDataDirectory standard = DefaultDataDirectory.of(OperatingSystem.current(), Variables.all());
+        standard.notice().ifPresent(LoggerFactory.getLogger(SupervisedCluster.class)::warn);
+        return new SupervisedCluster(standard.data().root());
     }
 
     @Override
@@ -145,7 +151,9 @@ public final class SupervisedCluster implements LocalCluster {
     }
 
     private static ClusterOptions options(Plan plan) {
-        return ClusterOptions.builder(new DataDirectory(plan.data()))
+        DataDirectory data = new DataDirectory(plan.data());
+        data.requireClaimable();
+        return ClusterOptions.builder(data)
                 .nodes(Optional.of(plan.nodes()))
                 .movesTakenPorts(plan.freePorts())
                 .build();

@@ -1,6 +1,8 @@
 package dev.stationmaster.desktop.preferences;
 
 import dev.stationmaster.engine.input.TextFiles;
+import dev.stationmaster.engine.input.UserPaths;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.metadata.FileReplacement;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.io.IOException;
@@ -8,6 +10,7 @@ import java.io.StringReader;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Properties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +18,7 @@ import org.slf4j.LoggerFactory;
 /// What the user chose, in one small file; a file that cannot be read or written costs comfort, never function.
 public final class Preferences {
     private static final Logger LOG = LoggerFactory.getLogger(Preferences.class);
+    private static final String FILE_NAME = "console.properties";
     private static final long FILE_BYTES_MAX = 16 << 20;
 
     private final Path file;
@@ -39,20 +43,21 @@ public final class Preferences {
 
     /// The place each system keeps such a file in.
     public static Path usualFile() {
-        OperatingSystem os = OperatingSystem.current();
-        Path home = Path.of(System.getProperty("user.home", "."));
-        Path folder;
-        if (os == OperatingSystem.WINDOWS) {
-            String roaming = System.getenv("APPDATA");
-            folder = (roaming == null ? home : Path.of(roaming)).resolve("Stationmaster");
-        } else if (os == OperatingSystem.MACOS) {
-            folder = home.resolve("Library/Application Support/Stationmaster");
-        } else {
-            String config = System.getenv("XDG_CONFIG_HOME");
-            folder = (config == null || config.isBlank() ? home.resolve(".config") : Path.of(config))
-                    .resolve("stationmaster");
-        }
-        return folder.resolve("console.properties");
+        Map<String, String> variables = Variables.all();
+        return switch (OperatingSystem.current()) {
+            case WINDOWS -> find(variables, "APPDATA", "", "Stationmaster");
+            case MACOS ->
+                UserPaths.inHome(variables, "Library/Application Support/Stationmaster/" + FILE_NAME, Files::exists);
+            case LINUX -> find(variables, "XDG_CONFIG_HOME", ".config/", "stationmaster");
+        };
+    }
+
+    /// @param inHome stands in for the variable, relative to the home directory
+    private static Path find(Map<String, String> variables, String variable, String inHome, String folder) {
+        String file = folder + "/" + FILE_NAME;
+        return Variables.path(variables, variable)
+                .map(base -> base.resolve(file))
+                .orElseGet(() -> UserPaths.inHome(variables, inHome + file, Files::exists));
     }
 
     public Path file() {

@@ -102,8 +102,8 @@ class StationExportTest {
         Path file = folder.resolve("taken");
         assertThatThrownBy(() -> export(format, file))
                 .hasMessage("Export failed after 1 message: Station orders does not exist; taken was not written, and"
-                        + " the partial output is in " + file + ".part");
-        assertThat(names()).containsExactly("taken.part");
+                        + " the partial output is in " + file + ".stationmaster-part");
+        assertThat(names()).containsExactly("taken.stationmaster-part");
 
         answer(BYTES, "up:1=8", 1);
         answers.add(() -> {
@@ -111,7 +111,7 @@ class StationExportTest {
             throw LinkException.unreachable("the request was cancelled");
         });
         assertThatThrownBy(() -> export(format, file)).isInstanceOf(InterruptedException.class);
-        assertThat(names()).containsExactly("taken.part");
+        assertThat(names()).containsExactly("taken.stationmaster-part");
 
         answer(BYTES, null, 0);
         export(format, file);
@@ -142,8 +142,8 @@ class StationExportTest {
                 .hasMessage("nobody answers");
         Path nowhere = folder.resolve("none/x");
         assertThatThrownBy(() -> export(ExportFormat.CSV, nowhere))
-                .hasMessage(
-                        "Failed to write " + nowhere + ": the parent directory does not exist: " + nowhere + ".part");
+                .hasMessage("Failed to write " + nowhere + ": the parent directory does not exist: " + nowhere
+                        + ".stationmaster-part");
         assertThat(names()).isEmpty();
     }
 
@@ -159,6 +159,14 @@ class StationExportTest {
         answer(TEXT, null, 0);
         assertThat(export(format, file).messages()).isEqualTo(2);
         assertThat(names()).containsExactly("x");
+    }
+
+    @Test
+    void aPartialFileOfAnotherProgramStays() throws Exception {
+        Path download = Files.writeString(folder.resolve("x.part"), "mine");
+        answer(TEXT, null, 0);
+        export(ExportFormat.JSONL, folder.resolve("x"));
+        assertThat(download).hasContent("mine");
     }
 
     @Test

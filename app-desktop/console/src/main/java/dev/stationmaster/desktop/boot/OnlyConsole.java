@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.boot;
 
 import dev.stationmaster.desktop.cluster.SocketPlace;
 import dev.stationmaster.desktop.preferences.Preferences;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.gateway.ControlChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,7 +48,7 @@ final class OnlyConsole implements AutoCloseable {
     /// As [#claim(Path, String, List)], for this user and display.
     static Optional<OnlyConsole> claim(List<String> arguments) throws IOException {
         Path folder = Preferences.usualFile().resolveSibling("run");
-        return claim(folder, System.getenv().getOrDefault("DISPLAY", ""), arguments);
+        return claim(folder, Variables.all().getOrDefault("DISPLAY", ""), arguments);
     }
 
     /// @param display where its window is, `""` where a system has only one

@@ -1,5 +1,7 @@
 package dev.stationmaster.desktop.system;
 
+import dev.stationmaster.engine.input.UserPaths;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.nio.file.Path;
 import java.util.Map;
@@ -11,7 +13,7 @@ public final class ConsoleLog {
     private ConsoleLog() {}
 
     public static Path file() {
-        return file(OperatingSystem.current(), System.getenv(), Path.of(System.getProperty("user.home", ".")));
+        return file(OperatingSystem.current(), Variables.all(), UserPaths.home());
     }
 
     static Path file(OperatingSystem system, Map<String, String> environment, Path home) {
@@ -28,7 +30,6 @@ public final class ConsoleLog {
     }
 
     private static Path directory(Map<String, String> environment, String variable, Path otherwise) {
-        String value = environment.getOrDefault(variable, "");
-        return value.isBlank() ? otherwise : Path.of(value);
+        return Variables.path(environment, variable).orElse(otherwise);
     }
 }

@@ -1,5 +1,7 @@
 package dev.stationmaster.desktop.system;
 
+import dev.stationmaster.engine.input.UserPaths;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,13 +19,12 @@ public interface LoginItem {
 
     /// Empty if this process belongs to neither a package nor a checkout.
     static Optional<LoginItem> ofThisUser(String argument) {
-        Path home = Path.of(System.getProperty("user.home", "."));
-        String config = System.getenv().getOrDefault("XDG_CONFIG_HOME", "");
+        Path home = UserPaths.home();
+        Path config = Variables.path(Variables.all(), "XDG_CONFIG_HOME").orElse(home.resolve(".config"));
         return LauncherPath.ofThisProcess().map(launcher -> switch (OperatingSystem.current()) {
             case WINDOWS -> new RunKey(launcher, argument);
             case MACOS -> new LaunchAgent(home, launcher, argument);
-            case LINUX ->
-                new AutostartEntry(config.isBlank() ? home.resolve(".config") : Path.of(config), launcher, argument);
+            case LINUX -> new AutostartEntry(config, launcher, argument);
         });
     }
 }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -101,7 +102,11 @@ record Authority(Path folder, String cluster) {
         certify(folder, () -> {
             Files.createDirectories(folder);
             if (isDue(CA, now)) {
-                Files.deleteIfExists(certificate(SERVER));
+                requireGenerated(CA);
+                requireGenerated(CLIENT);
+                if (findForeign(SERVER).isEmpty()) {
+                    Files.deleteIfExists(certificate(SERVER));
+                }
                 Files.deleteIfExists(certificate(CLIENT));
                 issue(CA, ofAuthority(), now, LIFE);
             }
@@ -205,10 +210,25 @@ record Authority(Path folder, String cluster) {
     /// The certificate goes first and comes last, so that what was interrupted is repeated.
     private void issue(String whose, ExtensionsGenerator extensions, Instant now, Duration life)
             throws IOException, GeneralSecurityException, OperatorCreationException {
+        requireGenerated(whose);
         Signed signed = sign(whose, extensions, now, life);
         Files.deleteIfExists(certificate(whose));
         JsonFile.writeText(key(whose), signed.key());
         JsonFile.writeText(certificate(whose), signed.certificate());
+    }
+
+    private void requireGenerated(String whose) {
+        findForeign(whose).ifPresent(file -> {
+            throw ClusterException.failed(
+                    "SM-TLS",
+                    file
+                            + " was not created by Stationmaster, which needs that name for a generated certificate or key;"
+                            + " move the file, and name it with --tls-cert, --tls-key or --tls-ca to use it");
+        });
+    }
+
+    private Optional<Path> findForeign(String whose) {
+        return GeneratedPem.findForeign(certificate(whose), key(whose), cluster);
     }
 
     /// Both as PEM.

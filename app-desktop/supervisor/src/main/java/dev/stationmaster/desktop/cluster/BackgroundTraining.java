@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.metadata.ProcessExit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,9 @@ final class BackgroundTraining {
     }
 
     synchronized void maybeStart() {
-        if (isCanceled || JavaCommand.isTraining() || "off".equalsIgnoreCase(System.getenv(SWITCH_VARIABLE))) {
+        if (isCanceled
+                || JavaCommand.isTraining()
+                || "off".equalsIgnoreCase(Variables.get(SWITCH_VARIABLE).orElse("on"))) {
             return;
         }
         try {

@@ -4,11 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.stationmaster.engine.boot.ClusterStorage;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -143,11 +141,7 @@ record ClusterIdentity(
                 return;
             }
             for (int node = PortSurvey.storedNodes(data); node > 0; node--) {
-                try (var paths = Files.walk(data.node(node))) {
-                    for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                        Files.delete(path);
-                    }
-                }
+                data.deleteNode(node);
             }
             Files.deleteIfExists(data.portsFile());
             Files.deleteIfExists(data.clusterFile());

@@ -30,6 +30,7 @@ public final class ClusterRecovery implements AutoCloseable {
     /// @param from the node to prefer where a group has lost its quorum; empty for the most recent replica
     /// @throws ClusterException if there is no cluster, it runs, or `from` has no data
     public static ClusterRecovery plan(DataDirectory data, OptionalInt from) {
+        data.requireClaimable();
         Secrets secrets = JsonFile.read(data.secretsFile(), Secrets.class).orElseThrow(() -> noCluster(data));
         data.create();
         DataLock lock = DataLock.take(data);

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,11 +69,25 @@ final class ClusterTls {
                 ? Optional.empty()
                 : Optional.of(new ClusterTls(
                         data.run(), choice, new Authority(data.tls(), cluster), names(options), addresses));
+        Stream.of(choice.certificate(), choice.key(), choice.authorities())
+                .forEach(file -> requireOutside(data.run(), file));
         tls.ifPresent(made -> made.provide(Instant.now()));
         if (!choice.equals(kept)) {
             JsonFile.write(data.tlsFile(), choice);
         }
         return tls;
+    }
+
+    private static void requireOutside(Path run, String file) {
+        try {
+            if (!file.isEmpty() && Path.of(file).toRealPath().startsWith(run.toRealPath())) {
+                throw ClusterException.failed(
+                        "SM-TLS",
+                        file + " is in " + run + ", whose files each start rewrites; move it to another directory");
+            }
+        } catch (IOException _) {
+            // Reading the file reports why it is unusable.
+        }
     }
 
     /// Under which clients may know this machine.
@@ -115,7 +130,11 @@ final class ClusterTls {
 
     private void provide(Instant now) {
         try {
-            authority.provide(names, now);
+            if (isGiven()) {
+                authority.provideWithoutServer(now);
+            } else {
+                authority.provide(names, now);
+            }
             copyServer();
             if (choice.isMutual()) {
                 copyAuthorities();

@@ -1,7 +1,9 @@
 package dev.stationmaster.desktop.cluster;
 
-import dev.stationmaster.metadata.DurableFiles;
+import dev.stationmaster.metadata.DirectoryKind;
+import dev.stationmaster.metadata.ForeignEntriesException;
 import dev.stationmaster.metadata.OperatingSystem;
+import dev.stationmaster.metadata.OwnedDirectory;
 import dev.stationmaster.metadata.OwnerOnly;
 import java.io.File;
 import java.io.IOException;
@@ -24,23 +26,7 @@ public record DataDirectory(Path root) {
 
     /// That of [#VARIABLE], or else the user's own, by operating system.
     public static DataDirectory standard(Map<String, String> environment) {
-        String named = environment.getOrDefault(VARIABLE, "");
-        if (!named.isEmpty()) {
-            return new DataDirectory(Path.of(named));
-        }
-        Path home = Path.of(System.getProperty("user.home"));
-        OperatingSystem os = OperatingSystem.current();
-        if (os == OperatingSystem.WINDOWS) {
-            String local = environment.getOrDefault(
-                    "LOCALAPPDATA", home.resolve("AppData/Local").toString());
-            return new DataDirectory(Path.of(local, "Stationmaster", "data"));
-        }
-        if (os == OperatingSystem.MACOS) {
-            return new DataDirectory(home.resolve("Library/Application Support/Stationmaster/data"));
-        }
-        String share = environment.getOrDefault("XDG_DATA_HOME", "");
-        Path base = share.isEmpty() ? home.resolve(".local/share") : Path.of(share);
-        return new DataDirectory(base.resolve("stationmaster"));
+        return DefaultDataDirectory.of(OperatingSystem.current(), environment).data();
     }
 
     /// Whether no cluster was ever started in it.
@@ -59,21 +45,61 @@ public record DataDirectory(Path root) {
         return Files.exists(postgres().resolve("PG_VERSION")) || Files.exists(root.resolve("postgres-dump.zip"));
     }
 
-    /// Makes the directories that every cluster has; readable by the owner alone.
-    void create() {
+    /// Whether Stationmaster has claimed it, so that the entries under its names and their processes are its own.
+    public boolean isOwned() {
+        try {
+            return OwnedDirectory.find(root, DirectoryKind.CLUSTER).isPresent();
+        } catch (IOException cause) {
+            throw unusable(root, cause);
+        }
+    }
+
+    /// Writes nothing.
+    ///
+    /// @throws ClusterException if the directory is not yet ours, and has an entry under one of our names
+    public void requireClaimable() {
+        try {
+            OwnedDirectory.requireClaimable(root, DirectoryKind.CLUSTER);
+        } catch (IOException cause) {
+            throw unusable(root, cause);
+        }
+    }
+
+    /// Claims the directory, and makes those that every cluster has; `run` is readable by the owner alone.
+    OwnedDirectory create() {
         CodePage.requireUsable(root);
         try {
-            DurableFiles.createDirectories(root);
+            OwnedDirectory owned = OwnedDirectory.claim(root, DirectoryKind.CLUSTER);
             for (Path directory : new Path[] {run(), logs()}) {
                 Files.createDirectories(directory);
             }
             OwnerOnly.maybeRestrict(run());
+            return owned;
         } catch (IOException cause) {
-            throw new ClusterException(
-                    "SM-DATA",
-                    ClusterException.FAILED,
-                    "cannot use the data directory " + root + ": " + reason(cause),
-                    cause);
+            throw unusable(root, cause);
+        }
+    }
+
+    static ClusterException unusable(Path directory, IOException cause) {
+        return cause instanceof ForeignEntriesException
+                ? ClusterException.failed(ForeignEntriesException.CODE, String.valueOf(cause.getMessage()))
+                : new ClusterException(
+                        "SM-DATA",
+                        ClusterException.FAILED,
+                        "cannot use the data directory " + directory + ": " + reason(cause),
+                        cause);
+    }
+
+    /// Deletes a node's data. A mount point or a link stays, and so does what the user has put beside the data.
+    void clearNode(int number) throws IOException {
+        OwnedDirectory.claim(node(number), DirectoryKind.NODE).delete();
+    }
+
+    /// As [#clearNode], and deletes the directory if nothing is left.
+    void deleteNode(int number) throws IOException {
+        clearNode(number);
+        if (!Files.isSymbolicLink(node(number))) {
+            node(number).toFile().delete();
         }
     }
 
@@ -135,8 +161,8 @@ public record DataDirectory(Path root) {
     }
 
     /// Copies of releases that still run and are no longer installed.
-    Path keptReleases() {
-        return run().resolve("release");
+    OwnedDirectory keptReleases() {
+        return create().resolve("run").resolve("release");
     }
 
     Path clusterFile() {
@@ -184,6 +210,7 @@ public record DataDirectory(Path root) {
             case AccessDeniedException file -> "permission denied (" + file.getFile() + ")";
             case NoSuchFileException file -> "no such file or directory (" + file.getFile() + ")";
             case FileAlreadyExistsException file -> "file already exists (" + file.getFile() + ")";
+            case ForeignEntriesException foreign -> String.valueOf(foreign.getMessage());
             default -> cause.getClass().getSimpleName().replace("Exception", "") + " " + cause.getMessage();
         };
     }

@@ -62,8 +62,9 @@ public record DataInspection(DataDirectory data) {
     /// What only the owner may read.
     public List<Path> privatePaths() {
         // A move and a major upgrade leave copies of the database.
-        Stream<Path> databases = entries(data.root(), "postgres(-before-move|-\\d+|-dump\\.zip)?");
-        Stream<Path> keys = entries(data.tls(), ".*key.*");
+        Stream<Path> databases = entries(data.root(), "postgres(-before-move|-\\d+|-dump\\.zip)?")
+                .filter(path -> !path.toString().matches(".*-\\d+") || Files.exists(path.resolve("PG_VERSION")));
+        Stream<Path> keys = entries(data.tls(), "(ca|server|client)-key\\.pem");
         return Stream.concat(Stream.of(data.secretsFile(), data.run()), Stream.concat(databases, keys))
                 .filter(Files::exists)
                 .toList();

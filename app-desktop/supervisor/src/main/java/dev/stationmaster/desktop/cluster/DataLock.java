@@ -1,10 +1,11 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.metadata.DirectoryKind;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
@@ -43,10 +44,14 @@ final class DataLock implements AutoCloseable {
         }
     }
 
-    /// Creates and locks the directory of a node or gateway that runs without a supervisor.
-    static DataLock takeForService(Path directory) {
+    /// Claims and locks the directory of a node or gateway that runs without a supervisor.
+    static DataLock takeForService(Path directory, DirectoryKind kind) {
         try {
-            Files.createDirectories(directory);
+            OwnedDirectory.claim(directory, kind);
+        } catch (IOException cause) {
+            throw DataDirectory.unusable(directory, cause);
+        }
+        try {
             FileChannel channel =
                     FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (tryLock(channel) == null) {

@@ -147,7 +147,9 @@ public final class DetachedSupervisor {
         Map<String, String> environment = new java.util.HashMap<>();
         options.password().ifPresent(password -> environment.put("STATIONMASTER_PASSWORD", password));
         options.postgresUrl().ifPresent(url -> environment.put("STATIONMASTER_POSTGRES", url));
-        options.token().ifPresent(token -> environment.put("STATIONMASTER_TOKEN", token));
+        options.token()
+                .filter(token -> !token.isBlank())
+                .ifPresent(token -> environment.put("STATIONMASTER_TOKEN", token));
         return environment;
     }
 
@@ -164,6 +166,8 @@ public final class DetachedSupervisor {
         options.trustedProxies()
                 .ifPresent(proxies ->
                         words.add("--trusted-proxy=" + (proxies.isEmpty() ? "none" : String.join(",", proxies))));
+        // An empty variable would count as unset.
+        options.token().filter(String::isBlank).ifPresent(token -> words.addAll(List.of("--token", token)));
         words.addAll(options.tls().words());
         words.addAll(options.protocols().arguments());
         if (options.portsAuto()) {

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.JsonSettings;
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.boot.GatewayMain;
+import dev.stationmaster.metadata.DirectoryKind;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.User;
 import dev.stationmaster.metadata.UserStore;
@@ -34,7 +35,7 @@ public final class GatewayService {
                     "Invalid gateway configuration " + configFile + ": " + invalid.getMessage());
         }
         DnsCache.shorten();
-        try (DataLock _ = DataLock.takeForService(directory)) {
+        try (DataLock _ = DataLock.takeForService(directory, DirectoryKind.GATEWAY)) {
             prepareDatabase(file);
             return GatewayMain.serve(config);
         }

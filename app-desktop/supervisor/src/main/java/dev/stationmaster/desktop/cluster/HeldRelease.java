@@ -1,17 +1,15 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.metadata.OwnedDirectory;
 import dev.stationmaster.metadata.Release;
 import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,11 +30,11 @@ final class HeldRelease implements AutoCloseable {
     }
 
     private final Release release;
-    private final Path refuge;
+    private final OwnedDirectory refuge;
     private final List<Jar> jars = new ArrayList<>();
     private List<Path> classPath;
 
-    HeldRelease(Release release, List<Path> classPath, Path refuge) throws IOException {
+    HeldRelease(Release release, List<Path> classPath, OwnedDirectory refuge) throws IOException {
         this.release = release;
         this.classPath = classPath;
         this.refuge = refuge;
@@ -75,15 +73,10 @@ final class HeldRelease implements AutoCloseable {
     }
 
     /// A folder of copies, as far as it can be deleted.
-    static void delete(Path folder) {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        } catch (IOException | UncheckedIOException cause) {
+    static void delete(OwnedDirectory folder) {
+        try {
+            folder.delete();
+        } catch (IOException cause) {
             LOG.warn("Failed to delete {}: {}", folder, cause.getMessage());
         }
     }
@@ -91,10 +84,10 @@ final class HeldRelease implements AutoCloseable {
     private List<Path> copies() {
         List<Path> copies = new ArrayList<>(classPath);
         try {
-            Files.createDirectories(refuge);
+            Files.createDirectories(refuge.path());
             for (Jar jar : jars) {
                 int place = copies.indexOf(jar.path());
-                copies.set(place, refuge.resolve(place + "-" + jar.path().getFileName()));
+                copies.set(place, refuge.path().resolve(place + "-" + jar.path().getFileName()));
                 jar.content().getChannel().position(0);
                 Files.copy(jar.content(), copies.get(place), StandardCopyOption.REPLACE_EXISTING);
             }

@@ -94,6 +94,7 @@ public final class HostCertificates {
 
     /// The second step: replaces all certificates with those of the next CA.
     public void issueFromNext(Instant now) {
+        directories.requireCluster();
         if (exists(next)) {
             if (Files.exists(current)) {
                 HostDirectories.move(current, previous);

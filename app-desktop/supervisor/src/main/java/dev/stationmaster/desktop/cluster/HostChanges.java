@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -45,6 +46,7 @@ public final class HostChanges {
                         "--nodes lists " + member.host() + ", which has node " + member.node());
             }
         }
+        IntStream.rangeClosed(members.size() + 1, total).forEach(node -> directories.requireUsable("node-" + node));
         List<NodeConfig.Member> added = new ArrayList<>();
         List<Path> created = new ArrayList<>();
         for (String host : hosts) {
@@ -88,6 +90,7 @@ public final class HostChanges {
             throw ClusterException.wrongUsage(
                     "--keep must be 1 or 3, and less than the " + present + " nodes of the files, but is " + count);
         }
+        IntStream.rangeClosed(count + 1, present).forEach(node -> directories.requireUsable("removed-node-" + node));
         List<Path> removed = new ArrayList<>();
         for (int node = count + 1; node <= present; node++) {
             removed.add(directories.root().resolve("removed-node-" + node));

@@ -1,15 +1,27 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.engine.input.TextFiles;
+import dev.stationmaster.metadata.ForeignEntriesException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The layout of the [HostFiles].
 record HostDirectories(Path root) {
     static final String NODE_FILE = "node.json";
     static final String GATEWAY_FILE = "gateway.json";
+    private static final long FILE_BYTES_MAX = 1 << 20;
+    private static final List<String> OUR_FILES = List.of(
+            NODE_FILE,
+            GATEWAY_FILE,
+            HostCertificates.CERTIFICATE,
+            HostCertificates.TRUSTED,
+            "ca-key.pem",
+            "client.pem",
+            "client-key.pem");
 
     Path node(int node) {
         return root.resolve("node-" + node);
@@ -32,7 +44,7 @@ record HostDirectories(Path root) {
     }
 
     void requireCluster() {
-        if (!Files.exists(node(1).resolve(NODE_FILE))) {
+        if (!isHost(node(1))) {
             throw ClusterException.failed(
                     "SM-CONFIG",
                     root + " has no node-1/" + NODE_FILE + "; name the directory that `hosts init` created");
@@ -55,13 +67,11 @@ record HostDirectories(Path root) {
         }
     }
 
-    /// Deletes a directory with its files, if it exists. A subdirectory, which may be a node's data, stays.
+    /// Deletes the files that `hosts` has written in a directory, and the directory unless it has others.
     static void delete(Path directory) {
         try {
-            for (Path file : list(directory)) {
-                if (!Files.isDirectory(file)) {
-                    Files.delete(file);
-                }
+            for (String name : OUR_FILES) {
+                Files.deleteIfExists(directory.resolve(name));
             }
             if (list(directory).isEmpty()) {
                 Files.deleteIfExists(directory);
@@ -74,8 +84,30 @@ record HostDirectories(Path root) {
     private List<Path> matching(String pattern) {
         return list(root).stream()
                 .filter(entry -> name(entry).matches(pattern))
-                .filter(entry -> Files.exists(entry.resolve(NODE_FILE)) || Files.exists(entry.resolve(GATEWAY_FILE)))
+                .filter(HostDirectories::isHost)
                 .toList();
+    }
+
+    /// Whether the directory has the configuration of a node or gateway, and not another program's file of that name.
+    private static boolean isHost(Path directory) {
+        return Stream.of(NODE_FILE, GATEWAY_FILE)
+                .map(directory::resolve)
+                .filter(Files::isRegularFile)
+                .anyMatch(file -> TextFiles.readLenient(file, FILE_BYTES_MAX).contains("\"internalPassword\""));
+    }
+
+    /// Refuses a directory in which a file would be replaced that `hosts` did not write.
+    void requireUsable(String name) {
+        Path directory = root.resolve(name);
+        Optional<Path> taken =
+                OUR_FILES.stream().map(directory::resolve).filter(Files::exists).findFirst();
+        if (taken.isPresent()
+                && !isHost(directory)
+                && !GeneratedPem.isIssuedByCluster(directory.resolve(HostCertificates.CERTIFICATE))) {
+            throw ClusterException.failed(
+                    ForeignEntriesException.CODE,
+                    taken.get() + " was not created by Stationmaster, which needs that name; move the file away");
+        }
     }
 
     private static List<Path> list(Path directory) {

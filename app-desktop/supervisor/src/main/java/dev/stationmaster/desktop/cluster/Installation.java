@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.metadata.OwnedDirectory;
 import dev.stationmaster.metadata.Release;
 import java.io.File;
 import java.io.IOException;
@@ -84,7 +85,7 @@ final class Installation {
     /// Takes hold of what is installed now.
     ///
     /// @param refuge a folder for copies, made when they are needed
-    HeldRelease hold(Path refuge) {
+    HeldRelease hold(OwnedDirectory refuge) {
         try {
             return new HeldRelease(
                     release().orElseThrow(() -> unusable(label + " is missing or damaged")), classPath(), refuge);

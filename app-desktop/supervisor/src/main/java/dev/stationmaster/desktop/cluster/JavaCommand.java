@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.CoreShare;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.io.File;
 import java.nio.file.Files;
@@ -41,6 +42,7 @@ final class JavaCommand {
                     .keySet()
                     .removeIf(name -> name.startsWith("STATIONMASTER_")
                             || name.startsWith("XDG_")
+                            || name.equals("HOME")
                             || JvmSettings.USER_VARIABLES.contains(name));
             // A JVM that records, at the lowest priority, is slow.
             builder.environment().put("STATIONMASTER_LOGIN_TIMEOUT_MS", "30000");
@@ -67,7 +69,7 @@ final class JavaCommand {
                 "-Xmx" + heapMebibytes + "m",
                 "-XX:MaxDirectMemorySize=256m");
         if (!isTraining()) {
-            options.addAll(NodeCollector.options(CoreShare.ofEach(nodes), System.getenv()));
+            options.addAll(NodeCollector.options(CoreShare.ofEach(nodes), Variables.all()));
         }
         if (!isTraining() || mainClass.equals(Training.NODE_MAIN)) {
             options.addAll(cacheOptions(classPath, StartupCache.NODE));
@@ -133,7 +135,7 @@ final class JavaCommand {
     }
 
     private static List<String> userOptions() {
-        String options = System.getenv().getOrDefault(OPTIONS_VARIABLE, "");
+        String options = Variables.all().getOrDefault(OPTIONS_VARIABLE, "");
         return JvmSettings.split(NodeCollector.replacesSerial(options) ? "-XX:-UseSerialGC " + options : options);
     }
 

@@ -18,6 +18,9 @@ public final class LocalSupervisor {
 
     /// Empty when none runs on this data. Where its file is damaged, it may be at the usual place.
     public static Optional<SupervisorClient> find(DataDirectory data) {
+        if (!data.isOwned()) {
+            return Optional.empty();
+        }
         Path socket = SupervisorFile.read(data)
                 .filter(file -> !file.isCopiedTo(data))
                 .map(SupervisorFile::socket)
@@ -84,7 +87,7 @@ public final class LocalSupervisor {
     }
 
     private static boolean endLeftOvers(DataDirectory data) {
-        if (!Files.exists(data.lockFile())) {
+        if (!data.isOwned() || !Files.exists(data.lockFile())) {
             return false;
         }
         try (var _ = DataLock.take(data)) {

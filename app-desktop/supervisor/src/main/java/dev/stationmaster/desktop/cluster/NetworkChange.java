@@ -121,6 +121,7 @@ public final class NetworkChange {
 
     /// A running cluster may use what is not saved: the ports of `--ports auto`, or the options of an earlier release.
     private Saved read(boolean isRunning) {
+        data.requireClaimable();
         SavedNetwork network = SavedNetwork.read(data);
         if (isRunning) {
             LastStart start = LastStart.read(data);
@@ -193,6 +194,7 @@ public final class NetworkChange {
     /// The doctor suggests the options of the last start, which must not bring back the replaced settings.
     private void save(Saved settings) {
         boolean keepsPorts = SavedNetwork.read(data).hasPortsOf(settings.network());
+        data.create();
         settings.write(data);
         LastStart last = LastStart.read(data);
         ClusterOptionsBuilder next = ClusterOptions.builder(data);

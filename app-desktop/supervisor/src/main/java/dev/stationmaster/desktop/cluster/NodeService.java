@@ -5,6 +5,7 @@ import dev.stationmaster.engine.NodeConfigFile;
 import dev.stationmaster.engine.boot.ClusterStorage;
 import dev.stationmaster.engine.boot.NodeMain;
 import dev.stationmaster.engine.tls.PeerTls;
+import dev.stationmaster.metadata.DirectoryKind;
 import dev.stationmaster.metadata.MetadataConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +35,7 @@ public final class NodeService {
         } catch (IllegalArgumentException unusable) {
             throw new ClusterException("SM-TLS", ClusterException.WRONG_USAGE, String.valueOf(unusable.getMessage()));
         }
-        try (DataLock _ = DataLock.takeForService(config.directory())) {
+        try (DataLock _ = DataLock.takeForService(config.directory(), DirectoryKind.NODE)) {
             NodeConfigFile.Service service = file.toBuilder().config(config).build();
             HostDisk disk = new HostDisk(service);
             NodeConfig prepared = config.withDiskId(disk.idWithoutFormatting()

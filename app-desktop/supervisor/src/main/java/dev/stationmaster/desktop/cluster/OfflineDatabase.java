@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// Maintenance of the embedded database of a stopped cluster.
@@ -21,7 +22,10 @@ public final class OfflineDatabase {
     ///
     /// @throws ClusterException if there is no cluster, it is running, or the dump fails
     public static Path dump(DataDirectory data) {
-        return whileLocked(data, "SM-DATABASE-DUMP", EmbeddedDatabase::dump);
+        return whileLocked(
+                data,
+                "SM-DATABASE-DUMP",
+                config -> BundledDatabase.open(config, Optional.empty()).dump());
     }
 
     /// Creates an empty database in place of one that is lost, and returns its directory.
@@ -36,7 +40,7 @@ public final class OfflineDatabase {
             if (data.hasDatabase()) {
                 throw ClusterException.failed("SM-DATABASE-INIT", "a database already exists in " + data);
             }
-            EmbeddedDatabase database = EmbeddedDatabase.of(config);
+            EmbeddedDatabase database = BundledDatabase.open(config, Optional.empty());
             try {
                 database.start();
                 MetadataStores.migrateReplacement(database.connection());
@@ -61,6 +65,7 @@ public final class OfflineDatabase {
     }
 
     private static Path whileLocked(DataDirectory data, String code, Function<EmbeddedDatabase.Config, Path> work) {
+        data.requireClaimable();
         Secrets secrets = JsonFile.read(data.secretsFile(), Secrets.class)
                 .orElseThrow(() -> ClusterException.failed("SM-DATA", data + " contains no cluster"));
         data.create();

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +31,7 @@ final class PortHolder {
                 firstOf(output("/usr/sbin/lsof", "-nP", "-t", "-iTCP:" + port, "-sTCP:LISTEN")
                         .lines());
             case WINDOWS -> {
-                String windows = System.getenv().getOrDefault("SystemRoot", "C:\\Windows");
+                String windows = Variables.all().getOrDefault("SystemRoot", "C:\\Windows");
                 yield firstOf(netstatListeners(output(windows + "\\System32\\netstat.exe", "-ano"), port));
             }
         };

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.gateway.contract.SupervisorStatus;
+import dev.stationmaster.metadata.OwnedDirectory;
 import dev.stationmaster.metadata.Release;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,14 +15,14 @@ import java.util.Optional;
 /// until a [RollingRestart] moves it on. Thread-safe.
 final class Releases implements AutoCloseable {
     private final Installation installation;
-    private final Path refuge;
+    private final OwnedDirectory refuge;
     private final Release own;
     private final Map<String, HeldRelease> byProcess = new HashMap<>();
     private final List<HeldRelease> held = new ArrayList<>();
     private int holds;
 
     /// @param refuge for copies of what is no longer installed; those of a dead supervisor are deleted
-    Releases(Installation installation, Path refuge, List<Integer> nodes) {
+    Releases(Installation installation, OwnedDirectory refuge, List<Integer> nodes) {
         this.installation = installation;
         this.refuge = refuge;
         HeldRelease.delete(refuge);

@@ -24,6 +24,7 @@ public final class RootPassword {
     /// @throws ClusterException when it breaks the rule, or no cluster was ever started there
     public static boolean reset(DataDirectory data, String password) {
         check(password);
+        data.requireClaimable();
         if (data.isNew()) {
             throw ClusterException.failed("SM-DATA", "no cluster found in " + data);
         }

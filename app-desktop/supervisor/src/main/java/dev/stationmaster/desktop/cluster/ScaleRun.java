@@ -9,10 +9,7 @@ import dev.stationmaster.gateway.contract.ScaleProgress;
 import dev.stationmaster.gateway.scaling.ReplicaRaise;
 import dev.stationmaster.gateway.scaling.ScaleClient;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -109,9 +106,9 @@ final class ScaleRun {
     private void format() throws IOException {
         ClusterPlan plan = nodes.plan();
         for (int node : changingNodes()) {
-            Path directory = plan.data().node(node);
-            deleteContents(directory);
-            ClusterStorage.formatJoining(directory, plan.identity().diskIds().get(node - 1));
+            plan.data().clearNode(node);
+            ClusterStorage.formatJoining(
+                    plan.data().node(node), plan.identity().diskIds().get(node - 1));
         }
         enter(intent.withPhase(Phase.MEMBERSHIP));
     }
@@ -149,14 +146,9 @@ final class ScaleRun {
                 .toList();
     }
 
-    /// A mount point or a link stays, empty.
     private void deleteDeparted() throws IOException {
         for (int node : changingNodes()) {
-            Path directory = nodes.plan().data().node(node);
-            deleteContents(directory);
-            if (!Files.isSymbolicLink(directory)) {
-                directory.toFile().delete();
-            }
+            nodes.plan().data().deleteNode(node);
         }
         afterMembership();
     }
@@ -203,26 +195,6 @@ final class ScaleRun {
         if (!next.equals(progress)) {
             LOG.info("{}: {}", intent, detail);
             progress = next;
-        }
-    }
-
-    /// Without `lost+found`, which a mounted volume has and only root can read.
-    static List<Path> contents(Path directory) throws IOException {
-        try (var entries = Files.list(directory)) {
-            return entries.filter(entry -> !entry.endsWith("lost+found")).toList();
-        }
-    }
-
-    private static void deleteContents(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return;
-        }
-        for (Path entry : contents(directory)) {
-            try (var paths = Files.walk(entry)) {
-                for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
-            }
         }
     }
 }

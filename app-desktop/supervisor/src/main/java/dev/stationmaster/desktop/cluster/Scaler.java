@@ -5,6 +5,7 @@ import dev.stationmaster.gateway.contract.ScalePlan;
 import dev.stationmaster.gateway.contract.ScaleProgress;
 import dev.stationmaster.gateway.scaling.ScaleClient;
 import dev.stationmaster.gateway.scaling.ScalePlanner;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,9 +180,7 @@ final class Scaler {
     /// An empty directory may be a mount point for the new node.
     private static void requireUnused(Path directory) {
         try {
-            if (Files.exists(directory)
-                    && !(Files.isDirectory(directory)
-                            && ScaleRun.contents(directory).isEmpty())) {
+            if (Files.exists(directory) && !(Files.isDirectory(directory) && OwnedDirectory.isEmpty(directory))) {
                 throw ClusterException.failed(
                         CODE, directory + " already exists and is not an empty directory; move or delete it first");
             }

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cluster;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What nobody else may know, made once and kept in `secrets.json` with mode 0600.
 ///
@@ -23,6 +24,19 @@ record Secrets(
     private static final int PUBLIC_TOKEN_LENGTH_MIN = 16;
 
     Secrets {
+        if (Stream.of(
+                        rootPassword,
+                        internalUser,
+                        internalPassword,
+                        clusterSecret,
+                        postgresPassword,
+                        jwtSecret,
+                        refreshJwtSecret,
+                        encryptionKey,
+                        postgresUrl)
+                .anyMatch(Objects::isNull)) {
+            throw new IllegalArgumentException("a field is missing");
+        }
         // Older files have none.
         connectionToken = Objects.requireNonNullElse(connectionToken, "");
     }

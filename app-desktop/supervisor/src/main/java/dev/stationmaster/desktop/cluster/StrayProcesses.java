@@ -25,6 +25,11 @@ public final class StrayProcesses {
     private static final String INITDB = "initdb";
     private static final String INITDB_DIRECTORY = "--pgdata=";
 
+    /// Arguments that tell our PostgreSQL programs from those that the user runs in the same directory.
+    private static final String INITDB_USER = "--username=stationmaster";
+
+    private static final String SERVER_SETTING = "cluster_name=stationmaster";
+
     public record Stray(String name, ProcessHandle process) {
         @Override
         public String toString() {
@@ -45,6 +50,9 @@ public final class StrayProcesses {
 
     /// @param supervisorPid 0 if no supervisor is running
     public List<Stray> find(long supervisorPid) {
+        if (!data.isOwned()) {
+            return List.of();
+        }
         return ProcessHandle.allProcesses()
                 .flatMap(process -> identify(process).map(name -> new Stray(name, process)).stream())
                 .filter(stray -> stray.process()
@@ -59,6 +67,9 @@ public final class StrayProcesses {
     ///
     /// @throws ClusterException if a supervisor is starting
     public void end(long supervisorPid) {
+        if (!data.isOwned()) {
+            return;
+        }
         if (supervisorPid != 0) {
             find(supervisorPid).forEach(stray -> end(stray.process()));
             return;
@@ -107,12 +118,14 @@ public final class StrayProcesses {
             if (i == 1
                     && before.endsWith("/postgres")
                     && arguments.get(i).equals("-D")
+                    && arguments.contains(SERVER_SETTING)
                     && isSame(process, value, data.postgres())) {
                 return Optional.of(Database.NAME);
             }
             if (i == 1
                     && before.endsWith("/" + INITDB)
                     && arguments.get(i).startsWith(INITDB_DIRECTORY)
+                    && value.equals(INITDB_USER)
                     && isSame(process, arguments.get(i).substring(INITDB_DIRECTORY.length()) + "/..", data.root())) {
                 return Optional.of(INITDB);
             }

@@ -175,6 +175,7 @@ public final class Supervisor {
 
     private ManagedCluster prepare(Consumer<String> notice, List<String> warnings) {
         DataDirectory data = options.data();
+        data.requireClaimable();
         PortCheck check = new PortCheck(options.host());
         if (!options.isLocal()
                 && JsonFile.read(data.secretsFile(), Secrets.class).isEmpty()) {
@@ -289,7 +290,7 @@ public final class Supervisor {
                 isDisposable());
         Optional<Path> template =
                 isDisposable() ? StartupCache.DATABASE.find(installation.classPath()) : Optional.empty();
-        return template.map(file -> EmbeddedDatabase.of(config, file)).orElseGet(() -> EmbeddedDatabase.of(config));
+        return BundledDatabase.open(config, template);
     }
 
     private static void requireSpace(DataDirectory data) {

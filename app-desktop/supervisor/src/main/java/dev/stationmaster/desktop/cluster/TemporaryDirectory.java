@@ -2,28 +2,26 @@ package dev.stationmaster.desktop.cluster;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.stationmaster.engine.input.Variables;
+import dev.stationmaster.metadata.DirectoryKind;
 import dev.stationmaster.metadata.EmbeddedDatabase;
+import dev.stationmaster.metadata.OwnedDirectory;
 import dev.stationmaster.metadata.OwnerOnly;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,19 +46,20 @@ public final class TemporaryDirectory {
     private static final Set<Path> CREATED = ConcurrentHashMap.newKeySet();
 
     private final DataDirectory data;
+    private final OwnedDirectory owned;
     private final FileChannel marker;
 
-    private TemporaryDirectory(DataDirectory data, FileChannel marker) {
-        this.data = data;
+    private TemporaryDirectory(OwnedDirectory owned, FileChannel marker) {
+        this.data = new DataDirectory(owned.path());
+        this.owned = owned;
         this.marker = marker;
     }
 
     /// Names a new directory in `TMPDIR`, or in the system's temporary directory, without creating it.
     public static DataDirectory choose(Map<String, String> environment) {
-        String parent = environment.getOrDefault("TMPDIR", "");
-        return new DataDirectory(Path.of(
-                parent.isEmpty() ? System.getProperty("java.io.tmpdir") : parent,
-                PREFIX + ClusterIdentity.randomHex(5)));
+        Path parent =
+                Variables.path(environment, "TMPDIR").orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir")));
+        return new DataDirectory(parent.resolve(PREFIX + ClusterIdentity.randomHex(5)));
     }
 
     /// False in any other process than its supervisor: an ordinary cluster may be started on what was left or copied.
@@ -72,13 +71,14 @@ public final class TemporaryDirectory {
     static TemporaryDirectory create(DataDirectory data) {
         CodePage.requireUsable(data.root());
         try {
-            OwnerOnly.maybeRestrict(Files.createDirectory(data.root()));
+            OwnedDirectory owned = OwnedDirectory.create(data.root());
+            OwnerOnly.maybeRestrict(data.root());
             FileChannel marker =
                     FileChannel.open(markerFile(data), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             marker.lock();
             marker.write(nameOf(data));
             CREATED.add(data.root());
-            return new TemporaryDirectory(data, marker);
+            return new TemporaryDirectory(owned, marker);
         } catch (IOException cause) {
             throw ClusterException.failed(
                     "SM-DATA",
@@ -125,7 +125,8 @@ public final class TemporaryDirectory {
                     FileChannel.open(markerFile(data), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
                 if (marker.tryLock() != null && (marker.size() > 0 ? isOriginal(data, marker) : isOld(data.root()))) {
                     requireNoSupervisor(data);
-                    new TemporaryDirectory(data, marker).remove();
+                    OwnedDirectory.find(data.root(), DirectoryKind.TEMPORARY)
+                            .ifPresent(owned -> new TemporaryDirectory(owned, marker).remove());
                 }
             }
         } catch (IOException | OverlappingFileLockException | ClusterException cause) {
@@ -171,7 +172,7 @@ public final class TemporaryDirectory {
             try {
                 delete();
                 return;
-            } catch (IOException | UncheckedIOException cause) {
+            } catch (IOException cause) {
                 if (System.nanoTime() > deadline) {
                     LOG.warn("Failed to delete {}; the next temporary cluster will retry: {}", data, cause.toString());
                     return;
@@ -183,17 +184,11 @@ public final class TemporaryDirectory {
 
     /// The marker is deleted last, so that an interrupted deletion can be completed by another process.
     private void delete() throws IOException {
-        List<Path> paths;
-        try (Stream<Path> walk = Files.walk(data.root())) {
-            paths = walk.skip(1).sorted(Comparator.reverseOrder()).toList();
-        } catch (NoSuchFileException _) {
-            paths = List.of();
-        }
-        for (Path path : paths) {
-            if (!path.equals(markerFile(data))) {
+        owned.delete(path -> {
+            if (!path.equals(markerFile(data)) && !path.equals(data.root())) {
                 Files.deleteIfExists(path);
             }
-        }
+        });
         Files.deleteIfExists(markerFile(data));
         marker.close();
         Files.deleteIfExists(data.root());

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import java.io.IOException;
@@ -51,13 +52,13 @@ final class Training {
                 Files.deleteIfExists(directory.recording(cache));
             }
         } finally {
-            HeldRelease.delete(directory.scratch());
+            directory.deleteScratch();
         }
     }
 
     /// In a checkout this also unpacks PostgreSQL beside the JARs, from where clusters link or copy it.
     private void writeDatabaseTemplate(Path file) {
-        DataDirectory data = TemporaryDirectory.choose(System.getenv());
+        DataDirectory data = TemporaryDirectory.choose(Variables.all());
         TemporaryDirectory temporary = TemporaryDirectory.create(data);
         try (PortBlock block = PortBlock.reserve(new PortCheck(ClusterOptions.LOOPBACK), data, PortBases.NONE)) {
             data.create();
@@ -96,7 +97,7 @@ final class Training {
     }
 
     private void recordMissing() throws IOException, InterruptedException {
-        DataDirectory data = TemporaryDirectory.choose(System.getenv());
+        DataDirectory data = TemporaryDirectory.choose(Variables.all());
         String password = TemporaryCluster.randomPassword();
         ClusterOptions options = ClusterOptions.builder(data)
                 .host(ClusterOptions.LOOPBACK)

@@ -1,5 +1,7 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.metadata.DirectoryKind;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +43,7 @@ record TrainingDirectory(List<Path> classPath) {
 
     /// Deletes what is incomplete, or belongs to another build or JDK.
     void clean() throws IOException {
-        HeldRelease.delete(scratch());
+        deleteScratch();
         Files.createDirectories(scratch());
         if (!isSameBuild()) {
             for (StartupCache cache : StartupCache.values()) {
@@ -50,6 +52,10 @@ record TrainingDirectory(List<Path> classPath) {
             }
             Files.writeString(buildFile(), describeBuild());
         }
+    }
+
+    void deleteScratch() throws IOException {
+        HeldRelease.delete(OwnedDirectory.claim(root(), DirectoryKind.TRAINING).resolve("scratch"));
     }
 
     private boolean isSameBuild() {

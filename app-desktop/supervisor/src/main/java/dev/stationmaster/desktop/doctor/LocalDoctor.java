@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.doctor;
 
+import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.DataInspection;
 import dev.stationmaster.desktop.cluster.HealthProbe;
@@ -79,6 +80,11 @@ public final class LocalDoctor {
 
     /// @param problems requests the gateway's list of problems
     public List<Finding> findings(Optional<ClusterView> view, Supplier<Optional<AttentionView>> problems) {
+        try {
+            data.requireClaimable();
+        } catch (ClusterException unusable) {
+            return unusableDirectory(unusable);
+        }
         List<CompletableFuture<Finding>> results = Stream.of(Check.values())
                 .map(check -> CompletableFuture.supplyAsync(
                                 () -> tryRun(check, view, problems),
@@ -91,8 +97,20 @@ public final class LocalDoctor {
         return results.stream().map(CompletableFuture::join).toList();
     }
 
+    /// The other checks would take the user's files for those of a cluster.
+    private static List<Finding> unusableDirectory(ClusterException cause) {
+        Remedy remedy = Remedy.manual(
+                "Name the directory of your cluster with --data, and run Stationmaster as its owner.", List.of());
+        return Stream.of(Check.values())
+                .map(check -> check == Check.PERMISSIONS
+                        ? check.failed(sentence(cause.text()), remedy)
+                        : check.unknown("The data directory cannot be used."))
+                .toList();
+    }
+
     /// Applies the automatic remedy of a check, if it has one.
     public void fix(Check check) throws IOException {
+        data.requireClaimable();
         switch (check) {
             case PERMISSIONS -> new PermissionCheck(inspection).fix();
             case PROCESSES -> new StrayProcesses(data).end(supervisorPid());

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stationmaster.metadata.OwnedDirectory;
 import dev.stationmaster.metadata.Release;
 import java.io.File;
 import java.io.IOException;
@@ -30,10 +31,10 @@ class InstallationTest {
         Path library = Files.writeString(directory.resolve("library.jar"), "old");
         byte[] before = Files.readAllBytes(ours);
         Installation installation = new Installation(ours + File.pathSeparator + library);
-        Path refuge = directory.resolve("kept");
+        OwnedDirectory refuge = OwnedDirectory.create(directory.resolve("run")).resolve("kept");
         try (HeldRelease held = installation.hold(refuge)) {
             assertThat(held.classPath()).containsExactly(ours, library);
-            assertThat(refuge).doesNotExist();
+            assertThat(refuge.path()).doesNotExist();
 
             install(ours, "2.0.0");
             Files.delete(library);
@@ -44,7 +45,7 @@ class InstallationTest {
             assertThat(installation.classPath()).containsExactly(ours, another);
             assertThat(installation.release()).contains(new Release("2.0.0", "", ""));
         }
-        assertThat(refuge).doesNotExist();
+        assertThat(refuge.path()).doesNotExist();
         Files.delete(ours);
         assertThatThrownBy(() -> installation.hold(refuge)).hasMessageContaining("reinstall Stationmaster");
     }
@@ -63,7 +64,8 @@ class InstallationTest {
 
         assertThat(installation.classPath()).containsExactly(main, ours, newer, added);
         Files.delete(added);
-        assertThatThrownBy(() -> installation.hold(directory.resolve("kept"))).hasMessageContaining("added.jar");
+        assertThatThrownBy(() -> installation.hold(OwnedDirectory.create(directory.resolve("kept"))))
+                .hasMessageContaining("added.jar");
     }
 
     static Path writeManifest(Path jar, String classPath) throws IOException {

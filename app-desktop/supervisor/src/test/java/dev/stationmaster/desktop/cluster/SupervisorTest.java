@@ -576,7 +576,7 @@ class SupervisorTest {
         assertThat(List.of(1, 2, 3))
                 .allSatisfy(
                         node -> assertThat(data().node(node).resolve("version")).hasContent("2.0.0"));
-        assertThat(data().keptReleases()).isEmptyDirectory();
+        assertThat(data().keptReleases().path()).isEmptyDirectory();
     }
 
     private CompletableFuture<StartedCluster> startAndAwaitGateway() {

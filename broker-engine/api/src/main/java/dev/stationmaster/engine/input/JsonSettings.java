@@ -44,7 +44,7 @@ public final class JsonSettings {
                     : "the file is not valid JSON";
             throw new InvalidInputException(problem + position(cause.getLocation()), cause);
         }
-        resolveVariables(tree, System.getenv(), "");
+        resolveVariables(tree, Variables.verbatim(), "");
         check(tree, type, "");
         return JSON.treeToValue(tree, type);
     }

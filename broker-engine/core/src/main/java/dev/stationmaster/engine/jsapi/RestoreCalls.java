@@ -31,7 +31,7 @@ public final class RestoreCalls {
     private final Path folder;
     private final Map<String, RestoreInbox> underWay = new HashMap<>();
 
-    /// @param folder for archives on their way; emptied at start
+    /// @param folder for archives that are being received; the next restore deletes those of a killed node
     public RestoreCalls(Router router, Directory directory, StreamRestorer restorer, Path folder) {
         this.router = router;
         this.directory = directory;
@@ -68,7 +68,14 @@ public final class RestoreCalls {
             }
             underWay.put(
                     wanted.name(),
-                    new RestoreInbox(router, restorer, wanted, from, chunks, folder.resolve(id), this::onEnd));
+                    new RestoreInbox(
+                            router,
+                            restorer,
+                            wanted,
+                            from,
+                            chunks,
+                            folder.resolve("stream-" + id + ".archive"),
+                            this::onEnd));
         } catch (IOException | UncheckedIOException e) {
             LOG.warn("Failed to create a temporary file for restoring stream {} in {}", wanted.name(), folder, e);
             throw new ApiRefusal(JetStreamErrors.JETSTREAM_UNABLE_TO_OPEN_TEMP_STORAGE_FOR_RESTORE);
@@ -79,7 +86,7 @@ public final class RestoreCalls {
 
     private void removeLeftOvers() throws IOException {
         Files.createDirectories(folder);
-        try (var files = Files.newDirectoryStream(folder)) {
+        try (var files = Files.newDirectoryStream(folder, "stream-*.archive")) {
             for (Path file : files) {
                 ObsoleteFiles.delete(file);
             }

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.partition;
 
 import dev.stationmaster.engine.storage.ObsoleteFiles;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,13 +15,13 @@ import java.util.stream.Stream;
 /// twice. A deleted one goes when a checkpoint that does not name it is durable. Confined to the group loop.
 final class StreamDirectories {
 
-    private final Path base;
+    private final OwnedDirectory base;
     private final Executor deleter;
     private List<Path> dropped = new ArrayList<>();
     private List<Path> droppedAtImage = new ArrayList<>();
 
     /// @param deleter deletes directories off the loop
-    StreamDirectories(Path base, Executor deleter) {
+    StreamDirectories(OwnedDirectory base, Executor deleter) {
         this.deleter = deleter;
         this.base = base;
     }
@@ -28,13 +29,13 @@ final class StreamDirectories {
     /// @param epoch of the move that brought the stream here, 0 if it was created here. A stream that returns must not
     ///     reuse a directory that a checkpoint still refers to.
     Path of(long streamId, long epoch) {
-        return base.resolve(Long.toUnsignedString(streamId) + (epoch == 0 ? "" : "-" + epoch));
+        return base.path().resolve(Long.toUnsignedString(streamId) + (epoch == 0 ? "" : "-" + epoch));
     }
 
     /// Where a new stream has its files; there are none, and the directory is made with the first.
     Path fresh(long streamId, long epoch) {
         Path directory = of(streamId, epoch);
-        ObsoleteFiles.deleteTree(directory);
+        delete(directory);
         return directory;
     }
 
@@ -51,24 +52,28 @@ final class StreamDirectories {
         List<Path> gone = droppedAtImage;
         droppedAtImage = new ArrayList<>();
         if (!gone.isEmpty()) {
-            deleter.execute(() -> gone.forEach(ObsoleteFiles::deleteTree));
+            deleter.execute(() -> gone.forEach(this::delete));
         }
     }
 
     /// Removes the directories of streams that the restored state does not name.
     void keepOnly(Set<Path> kept) throws IOException {
-        if (!Files.isDirectory(base)) {
+        if (!Files.isDirectory(base.path())) {
             return;
         }
         List<Path> found;
-        try (Stream<Path> entries = Files.list(base)) {
+        try (Stream<Path> entries = Files.list(base.path())) {
             found = entries.filter(Files::isDirectory).toList();
         }
         for (Path directory : found) {
             String name = directory.getFileName().toString();
             if (name.matches("\\d+(-\\d+)?") && !kept.contains(directory)) {
-                ObsoleteFiles.deleteTree(directory);
+                delete(directory);
             }
         }
+    }
+
+    private void delete(Path directory) {
+        ObsoleteFiles.deleteTree(base.resolve(String.valueOf(directory.getFileName())));
     }
 }

@@ -12,6 +12,7 @@ import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.simulation.disk.SimulatedDisk;
+import dev.stationmaster.metadata.TestOwnership;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +69,8 @@ final class ClockedGroup {
                     return leaderSide.apply(scope, partitions);
                 },
                 scrubInterval);
-        loop = new GroupLoop(GROUP, 1, true, disk.mount(() -> {}), machine, checkpointer, new Host(), runtime);
+        loop = new GroupLoop(
+                GROUP, 1, true, TestOwnership.of(disk.mount(() -> {})), machine, checkpointer, new Host(), runtime);
         loop.restore();
         for (int index = 0; index < entries.size(); index++) {
             deliver(index, () -> {});

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.engine.delivery.FakeGroup;
 import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.PartitionCommand;
+import dev.stationmaster.metadata.TestOwnership;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -152,7 +153,7 @@ class CompactorTest {
 
     private void newMachine() {
         group = new FakeGroup();
-        machine = (DataMachine) DataMachine.factory(RecordingSide.Deaf::new).create(group, directory);
+        machine = (DataMachine) DataMachine.factory(RecordingSide.Deaf::new).create(group, TestOwnership.of(directory));
     }
 
     private void runFor(int seconds) throws IOException {

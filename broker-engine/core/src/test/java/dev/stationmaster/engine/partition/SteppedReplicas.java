@@ -13,6 +13,7 @@ import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.time.TimeCorrection;
+import dev.stationmaster.metadata.TestOwnership;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -141,8 +142,8 @@ final class SteppedReplicas implements AutoCloseable {
                 machine.close();
             }
             outcomes.subList(imageEntries, outcomes.size()).clear();
-            machine =
-                    DataMachine.factory(RecordingSide.Deaf::new, SCRUB_INTERVAL).create(this, directory);
+            machine = DataMachine.factory(RecordingSide.Deaf::new, SCRUB_INTERVAL)
+                    .create(this, TestOwnership.of(directory));
             try {
                 if (image == null) {
                     machine.startEmpty();

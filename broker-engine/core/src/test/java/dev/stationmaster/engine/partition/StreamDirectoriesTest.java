@@ -7,6 +7,7 @@ import dev.stationmaster.engine.simulation.disk.HeldFiles;
 import dev.stationmaster.engine.simulation.disk.SimulatedDisk;
 import dev.stationmaster.engine.storage.ObsoleteFiles;
 import dev.stationmaster.engine.stream.StreamConfig;
+import dev.stationmaster.metadata.TestOwnership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class StreamDirectoriesTest {
         Path leftover =
                 Files.createFile(Files.createDirectory(base.resolve("7")).resolve("1.seg"));
         HeldFiles.setHeld(base, true);
-        StreamDirectories directories = new StreamDirectories(base, Runnable::run);
+        StreamDirectories directories = new StreamDirectories(TestOwnership.of(base), Runnable::run);
 
         directories.keepOnly(Set.of());
         Partition stream = Partition.create(7, StreamConfig.of("s", List.of("s")), 1, directories.fresh(7, 0));

@@ -15,6 +15,7 @@ import dev.stationmaster.engine.group.NodeGroups;
 import dev.stationmaster.engine.ingest.Ingest;
 import dev.stationmaster.engine.ingest.Publishers;
 import dev.stationmaster.engine.ingest.SchemaCheck;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.engine.jsapi.ApiAudit;
 import dev.stationmaster.engine.jsapi.ApiFront;
 import dev.stationmaster.engine.jsapi.ClientChanges;
@@ -142,7 +143,7 @@ final class AccountRooms implements AutoCloseable {
                 : GroupLogs.ofCluster(config, parts.metrics());
         this.groups = new NodeGroups(
                 config,
-                LogLimitOverrides.from(System.getenv()),
+                LogLimitOverrides.from(Variables.all()),
                 logs,
                 neighbours.transport(),
                 (context, folder) -> openMeta(context),

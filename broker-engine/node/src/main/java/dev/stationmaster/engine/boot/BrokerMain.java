@@ -9,8 +9,14 @@ import dev.stationmaster.engine.auth.SubjectSpaces.Home;
 import dev.stationmaster.engine.config.BareConfig;
 import dev.stationmaster.engine.config.BareConfigFile;
 import dev.stationmaster.engine.config.ConfigException;
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.input.UserPaths;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.engine.jsapi.Quota;
 import dev.stationmaster.engine.time.WallClock;
+import dev.stationmaster.metadata.DirectoryKind;
+import dev.stationmaster.metadata.ForeignEntriesException;
+import dev.stationmaster.metadata.OwnedDirectory;
 import dev.stationmaster.metadata.PasswordCheck;
 import dev.stationmaster.metadata.ProcessLog;
 import java.io.IOException;
@@ -50,7 +56,7 @@ public final class BrokerMain {
     }
 
     static Program.Running start(String[] arguments) throws Exception {
-        return start(arguments, TimeoutOverrides.from(System.getenv()));
+        return start(arguments, TimeoutOverrides.from(Variables.all()));
     }
 
     static Program.Running start(String[] arguments, TimeoutOverrides overrides) throws Exception {
@@ -183,9 +189,13 @@ public final class BrokerMain {
         return temporary;
     }
 
-    /// Held until it is closed.
+    /// Claims and locks the store, until the result is closed.
     private static FileChannel lock(Path store) throws IOException {
-        Files.createDirectories(store);
+        try {
+            OwnedDirectory.claim(store, DirectoryKind.NODE);
+        } catch (ForeignEntriesException foreign) {
+            throw new StartFailure(ForeignEntriesException.CODE, String.valueOf(foreign.getMessage()), foreign);
+        }
         FileChannel channel =
                 FileChannel.open(store.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock;
@@ -230,10 +240,18 @@ public final class BrokerMain {
             return new Flags(
                     port(given, "--port"),
                     Optional.ofNullable(given.get("--host")),
-                    Optional.ofNullable(given.get("--store")).map(Path::of),
+                    Optional.ofNullable(given.get("--store")).map(text -> path("--store", text)),
                     port(given, "--monitor-port"),
                     Optional.ofNullable(given.get("--sync")).map(Flags::sync),
-                    Optional.ofNullable(given.get("--config")).map(Path::of));
+                    Optional.ofNullable(given.get("--config")).map(text -> path("--config", text)));
+        }
+
+        private static Path path(String flag, String text) {
+            try {
+                return UserPaths.parse(text);
+            } catch (InvalidInputException invalid) {
+                throw new StartFailure("SM-USAGE", "Invalid " + flag + ": " + invalid.getMessage(), 2, invalid);
+            }
         }
 
         private static NodeConfig.Sync sync(String word) {

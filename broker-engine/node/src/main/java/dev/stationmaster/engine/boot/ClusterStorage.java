@@ -9,7 +9,6 @@ import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.storage.CheckpointFile;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -158,7 +157,7 @@ public final class ClusterStorage {
         NodeDirectory directory = node(node);
         Path aside = (directory.isOfAnotherCluster() ? directory.root().resolve("foreign") : directory.replaced())
                 .resolve(directory.diskId());
-        Files.createDirectories(directory.root());
+        directory.claim();
         directory.markStreamsLost(List.of(directory.ownGroup()));
         directory.adoptOwnGroup(directory.hasOwnGroup(), aside);
         for (GroupId group : directory.raftGroups()) {

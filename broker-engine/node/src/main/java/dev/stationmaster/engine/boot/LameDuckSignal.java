@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.boot;
 
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.metadata.ProcessSignals;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,7 @@ final class LameDuckSignal {
 
     /// From now on the signal sends the node's clients away and then ends the process.
     static void install(Node node) {
-        if (System.getenv(JVM_SIGNAL) == null) {
+        if (Variables.get(JVM_SIGNAL).isEmpty()) {
             LOG.debug("SIGUSR2 does not trigger lame duck mode because {} is not set", JVM_SIGNAL);
             return;
         }

@@ -6,6 +6,7 @@ import dev.stationmaster.engine.auth.Authenticator;
 import dev.stationmaster.engine.auth.ClusterAccess;
 import dev.stationmaster.engine.image.UnsupportedFormatException;
 import dev.stationmaster.engine.ingest.PendingAcks;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.engine.link.RouteCluster;
 import dev.stationmaster.engine.link.RouteSettings;
 import dev.stationmaster.engine.meta.MetaDirectory;
@@ -63,7 +64,7 @@ final class Node implements AutoCloseable {
                         Thread.ofPlatform().daemon().name("node-timer").factory(),
                         new ThreadPoolExecutor.DiscardPolicy()),
                 new LeafPart(terms),
-                MetricsSetup.open(config, System.getenv(), started),
+                MetricsSetup.open(config, Variables.all(), started),
                 new PendingAcks(),
                 metadata);
         this.protocols = new ProtocolPart(config, parts);

@@ -11,11 +11,15 @@ import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.replication.ratis.RaftFiles;
 import dev.stationmaster.engine.storage.CheckpointFile;
 import dev.stationmaster.engine.storage.FlushTarget;
+import dev.stationmaster.engine.storage.GroupDirectories;
 import dev.stationmaster.engine.storage.ObsoleteFiles;
 import dev.stationmaster.engine.storage.PinnedFiles;
 import dev.stationmaster.engine.storage.StagedFiles;
 import dev.stationmaster.engine.storage.WholeFile;
+import dev.stationmaster.metadata.DirectoryKind;
+import dev.stationmaster.metadata.DurableFiles;
 import dev.stationmaster.metadata.FileReplacement;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,6 +36,8 @@ import java.util.stream.Stream;
 final class NodeDirectory {
     /// Those of a cluster of any size.
     static final List<GroupId> ALL_GROUPS = new GroupLayout(List.of(1, 2, 3, 4, 5)).groups();
+
+    private static final String REPLACED = "replaced";
 
     private final NodeConfig config;
     private final Path root;
@@ -58,6 +64,14 @@ final class NodeDirectory {
 
     Path root() {
         return root;
+    }
+
+    /// Creates the directory if it is missing.
+    ///
+    /// @throws IOException also if it is not ours
+    void claim() throws IOException {
+        OwnedDirectory.claim(root, DirectoryKind.NODE);
+        DurableFiles.createDirectories(root);
     }
 
     String diskId() {
@@ -139,23 +153,26 @@ final class NodeDirectory {
         List<GroupId> held = stored.layout().groupsOf(node());
         for (GroupId group : ALL_GROUPS) {
             if (!held.contains(group)) {
-                StagedFiles snapshot = new StagedFiles(streams(group));
+                StagedFiles snapshot = new StagedFiles(ownedStreams(group));
                 snapshot.finishInstallation();
                 snapshot.discard();
-                PinnedFiles.releaseAll(streams(group));
+                PinnedFiles.releaseAll(ownedStreams(group));
                 directoriesOf(group).forEach(NodeDirectory::deleteDurably);
             }
         }
     }
 
-    private List<Path> directoriesOf(GroupId group) {
+    private List<OwnedDirectory> directoriesOf(GroupId group) {
         return List.of(
-                streams(group), raft(group).directory(), root.resolve("log").resolve(group.name()));
+                ownedStreams(group),
+                raft(group).ownedDirectory(),
+                GroupDirectories.node(root).resolve("log").resolve(group.name()));
     }
 
     /// A new group must not take the files of a dropped one for its own, also not after a power cut.
     private void requireNoLeftovers(GroupId group) throws IOException {
-        for (Path directory : directoriesOf(group)) {
+        for (OwnedDirectory owned : directoriesOf(group)) {
+            Path directory = owned.path();
             if (ObsoleteFiles.isPending(directory)) {
                 throw new IOException("the files of an earlier Raft group " + group + " in " + directory
                         + " cannot be deleted; close the program that has them open");
@@ -168,10 +185,10 @@ final class NodeDirectory {
     }
 
     /// A group of the same name may be created later, and must not find these files after a power cut.
-    private static void deleteDurably(Path directory) {
-        if (Files.exists(directory)) {
+    private static void deleteDurably(OwnedDirectory directory) {
+        if (Files.exists(directory.path())) {
             ObsoleteFiles.deleteTree(directory);
-            new FlushTarget(Objects.requireNonNull(directory.getParent())).flush();
+            new FlushTarget(Objects.requireNonNull(directory.path().getParent())).flush();
         }
     }
 
@@ -256,8 +273,11 @@ final class NodeDirectory {
 
     /// How far the replica's checkpoint reaches; empty if it is damaged.
     Optional<Position> checkpoint(GroupId group) {
+        if (!Files.exists(root.resolve("streams"))) {
+            return Optional.of(Position.NONE);
+        }
         try {
-            new StagedFiles(streams(group)).finishInstallation();
+            new StagedFiles(ownedStreams(group)).finishInstallation();
             return Optional.of(new CheckpointFile(streams(group))
                     .read()
                     .map(content -> new Position(content.term(), content.index()))
@@ -296,7 +316,7 @@ final class NodeDirectory {
 
     /// Moves all files of a group to `aside`.
     void setAside(GroupId group, Path aside) throws IOException {
-        StagedFiles snapshot = new StagedFiles(streams(group));
+        StagedFiles snapshot = new StagedFiles(ownedStreams(group));
         snapshot.finishInstallation();
         snapshot.discard();
         move(streams(group), aside);
@@ -306,7 +326,7 @@ final class NodeDirectory {
 
     /// Where a replacement keeps the old replicas until the new ones have joined.
     Path replaced() {
-        return root.resolve("replaced");
+        return root.resolve(REPLACED);
     }
 
     boolean hasJoined() {
@@ -314,7 +334,9 @@ final class NodeDirectory {
     }
 
     void deleteReplaced() {
-        ObsoleteFiles.deleteTree(replaced());
+        if (Files.exists(replaced())) {
+            ObsoleteFiles.deleteTree(GroupDirectories.node(root).resolve(REPLACED));
+        }
     }
 
     /// Whether the volume can hold new replicas as large as the old ones beside them.
@@ -353,6 +375,10 @@ final class NodeDirectory {
 
     private Path lostStreamsFile() {
         return root.resolve("recreate-streams");
+    }
+
+    private OwnedDirectory ownedStreams(GroupId group) {
+        return GroupDirectories.of(root, group.name());
     }
 
     private Path streams(GroupId group) {

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.boot;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.NodeConfigFile;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.engine.replication.DamagedRaftLogException;
 import dev.stationmaster.metadata.DatabaseStartup;
 import dev.stationmaster.metadata.MetadataConfig;
@@ -48,7 +49,7 @@ public final class NodeMain {
     private static Program.Running start(NodeConfig file, Function<MetadataConfig, MetadataStores> metadata)
             throws Exception {
         NodeConfig config =
-                file.withTimeouts(TimeoutOverrides.from(System.getenv()).applyTo(file.timeouts()));
+                file.withTimeouts(TimeoutOverrides.from(Variables.all()).applyTo(file.timeouts()));
         NodeDirectory directory = new NodeDirectory(config);
         directory.prepareStart();
         Node node = Node.ofCluster(config, metadata);

@@ -4,7 +4,6 @@ import dev.stationmaster.engine.group.GroupLayout;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogReplica.Position;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -124,7 +123,7 @@ public final class QuorumRecovery {
     public void apply(ClusterStorage storage) throws IOException {
         for (NodeDirectory node : storage.nodes()) {
             Path aside = node.root().resolve("before-recovery").resolve(node.diskId());
-            Files.createDirectories(node.root());
+            node.claim();
             node.markStreamsLost(List.of(node.ownGroup()));
             node.adoptOwnGroup(!losesEverything() && node.hasOwnGroup(), aside);
             for (GroupPlan plan : groups) {

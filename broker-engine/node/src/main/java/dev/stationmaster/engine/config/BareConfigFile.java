@@ -3,6 +3,7 @@ package dev.stationmaster.engine.config;
 import dev.stationmaster.engine.config.ConfigValue.Block;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.TextFiles;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.engine.leaf.LeafSettings;
 import dev.stationmaster.engine.link.RouteSettings;
 import dev.stationmaster.engine.net.TlsSettings;
@@ -98,7 +99,7 @@ public final class BareConfigFile {
 
     /// @throws ConfigException with the file and line of each error
     public static BareConfig read(Path file) {
-        return read(file, System.getenv());
+        return read(file, Variables.verbatim());
     }
 
     static BareConfig read(Path file, Map<String, String> environment) {

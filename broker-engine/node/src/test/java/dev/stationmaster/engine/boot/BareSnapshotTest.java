@@ -25,6 +25,7 @@ import io.nats.client.impl.Headers;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,6 +63,14 @@ class BareSnapshotTest {
     static void stop() throws Exception {
         connection.close();
         broker.close();
+    }
+
+    @Test
+    void aRestoreLeavesOtherFilesInItsFolder() throws Exception {
+        Path dump = Files.writeString(
+                Files.createDirectories(store.resolve("restore")).resolve("dump.sql"), "mine");
+        SnapshotClient.restore(connection, "EMPTY", "{\"name\":\"EMPTY\"}", List.of());
+        assertThat(dump).hasContent("mine");
     }
 
     private static String call(String subject, String body) throws Exception {

@@ -10,7 +10,7 @@ import dev.stationmaster.engine.auth.Credentials;
 import dev.stationmaster.engine.auth.Permissions;
 import dev.stationmaster.engine.auth.Verdict;
 import dev.stationmaster.engine.contract.ScaleRequest;
-import dev.stationmaster.engine.storage.FileTrees;
+import dev.stationmaster.metadata.TestOwnership;
 import dev.stationmaster.testing.TestPorts;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamOptions;
@@ -172,7 +172,7 @@ final class ThreeBrokers implements AutoCloseable {
     /// Deletes the stopped node with the highest number.
     void discard(int node) throws IOException {
         members.remove(node - 1);
-        FileTrees.delete(directory(node));
+        TestOwnership.of(directory(node)).delete();
     }
 
     /// Gives all nodes other Raft ports for their next start.

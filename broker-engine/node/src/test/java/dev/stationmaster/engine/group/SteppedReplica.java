@@ -8,6 +8,8 @@ import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.storage.PinnedFiles;
 import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.time.WallClock;
+import dev.stationmaster.metadata.OwnedDirectory;
+import dev.stationmaster.metadata.TestOwnership;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +20,7 @@ import java.util.function.Consumer;
 public final class SteppedReplica {
     private final Checkpointer checkpointer = new Checkpointer();
     private final GroupLoop loop;
-    private final Path directory;
+    private final OwnedDirectory directory;
 
     /// What [NodeGroups] is to a loop in production.
     public interface Host extends Ticker, WallClock {
@@ -43,13 +45,13 @@ public final class SteppedReplica {
 
     /// Restores the replica from the checkpoint in `directory`.
     public SteppedReplica(GroupId group, Path directory, GroupMachine.Factory machine, Host host) {
-        this.directory = directory;
+        this.directory = TestOwnership.of(directory);
         GroupRuntime runtime = new GroupRuntime(host, host, _ -> {}, (_, task) -> host.runInBackground(task));
         loop = new GroupLoop(
                 group,
                 host.node(),
                 host.peers().isEmpty(),
-                directory,
+                this.directory,
                 machine,
                 checkpointer,
                 new ToHost(host),

@@ -7,7 +7,9 @@ import dev.stationmaster.engine.origin.Batch;
 import dev.stationmaster.engine.origin.BatchReply;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.ratis.RaftFiles;
-import dev.stationmaster.engine.storage.FileTrees;
+import dev.stationmaster.metadata.DirectoryKind;
+import dev.stationmaster.metadata.OwnedDirectory;
+import dev.stationmaster.metadata.TestOwnership;
 import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -138,7 +140,8 @@ public final class TestCluster implements AutoCloseable {
     void replaceDisk(int node) throws IOException {
         NodeConfig.Member old = members.get(node - 1);
         members.set(node - 1, new NodeConfig.Member(node, old.diskId() + "a", old.host(), 1, old.clusterPort(), 1));
-        FileTrees.delete(config(node).directory());
+        TestOwnership.of(config(node).directory()).delete();
+        OwnedDirectory.claim(config(node).directory(), DirectoryKind.NODE);
         GroupLayout layout =
                 new GroupLayout(members.stream().map(NodeConfig.Member::node).toList());
         for (GroupId group : layout.groupsOf(node)) {

@@ -7,6 +7,7 @@ import dev.stationmaster.engine.simulation.disk.SimulatedDisk;
 import dev.stationmaster.engine.storage.PinnedFiles;
 import dev.stationmaster.engine.storage.StagedFiles;
 import dev.stationmaster.engine.storage.StorageException;
+import dev.stationmaster.metadata.TestOwnership;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -94,8 +95,8 @@ final class SimulatedBroker {
         BrokerProcess starting = new BrokerProcess(simulation, this);
         process = starting;
         try {
-            new StagedFiles(directory).finishInstallation();
-            PinnedFiles.releaseAll(directory);
+            new StagedFiles(TestOwnership.of(directory)).finishInstallation();
+            PinnedFiles.releaseAll(TestOwnership.of(directory));
             starting.start(directory);
         } catch (IOException | ReplicationException | StorageException e) {
             if (starting.isAlive()) {

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.simulation;
 import dev.stationmaster.engine.storage.PinnedFiles;
 import dev.stationmaster.engine.storage.SnapshotFile;
 import dev.stationmaster.engine.storage.StagedFiles;
+import dev.stationmaster.metadata.TestOwnership;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ final class SnapshotTransfer implements StagedFiles.Source {
     }
 
     void install(Path directory) throws IOException {
-        StagedFiles staged = new StagedFiles(directory);
+        StagedFiles staged = new StagedFiles(TestOwnership.of(directory));
         staged.finishInstallation();
         staged.receive(pinned.files(), this, _ -> {});
         staged.install();

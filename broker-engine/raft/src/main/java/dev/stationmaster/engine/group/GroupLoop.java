@@ -17,9 +17,9 @@ import dev.stationmaster.engine.time.SuspendAwareTicker;
 import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.worker.IdleDetector;
 import dev.stationmaster.engine.worker.Worker;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -76,7 +76,7 @@ final class GroupLoop implements LogReplica, GroupScope {
             GroupId group,
             int node,
             boolean groupOfOne,
-            Path directory,
+            OwnedDirectory directory,
             GroupMachine.Factory factory,
             Checkpointer checkpointer,
             LoopListener listener,
@@ -97,7 +97,8 @@ final class GroupLoop implements LogReplica, GroupScope {
         this.applier = new EntryApplier(machine, sessions);
         this.hashes = new HashSampler(this, machine, applier.hash());
         this.retention = listener.newLogRetention();
-        this.checkpoints = new GroupCheckpoints(this, directory, machine, sessions, applier, checkpointer, retention);
+        this.checkpoints =
+                new GroupCheckpoints(this, directory.path(), machine, sessions, applier, checkpointer, retention);
         this.ticks = new RepeatingTimer(events, this::tickPeriodNanos, this::tick);
         this.checkpointChecks = new RepeatingTimer(events, this::checkpointCheckPeriodNanos, checkpoints::check);
         idle.onActivity();

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.group;
 
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.time.TimeCorrection;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -141,6 +142,6 @@ public interface GroupMachine {
     @FunctionalInterface
     interface Factory {
         /// @param directory exists, belongs to this group alone
-        GroupMachine create(GroupScope context, java.nio.file.Path directory);
+        GroupMachine create(GroupScope context, OwnedDirectory directory);
     }
 }

@@ -7,11 +7,12 @@ import dev.stationmaster.engine.replication.LogGapException;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.replication.ReplicatedLogs;
 import dev.stationmaster.engine.replication.ReplicationException;
+import dev.stationmaster.engine.storage.GroupDirectories;
 import dev.stationmaster.engine.storage.PinnedFiles;
 import dev.stationmaster.engine.storage.StagedFiles;
 import dev.stationmaster.metadata.DurableFiles;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +34,7 @@ final class LocalReplica implements ReplicaRecovery.Replica {
     private final Checkpointer checkpointer;
     private final Host host;
     private final ReplicaHealth health;
-    private final Path directory;
+    private final OwnedDirectory directory;
     private final StagedFiles staged;
     private final SnapshotSource snapshots;
     private final ReplicaRecovery recovery;
@@ -77,14 +78,14 @@ final class LocalReplica implements ReplicaRecovery.Replica {
         this.peers = peers;
         this.checkpointer = checkpointer;
         this.host = host;
-        this.directory = config.directory().resolve("streams").resolve(id.name());
+        this.directory = GroupDirectories.of(config.directory(), id.name());
         this.staged = new StagedFiles(directory);
         this.snapshots = new SnapshotSource(id, directory, logs, health, () -> loop);
-        this.divergedCopies = new DivergedCopies(id, config.directory(), directory, health);
+        this.divergedCopies = new DivergedCopies(id, config.directory(), directory.path(), health);
         this.divergenceCheck = new DivergenceCheck(id, peers, this, host.idle());
         this.recovery = new ReplicaRecovery(id, this, health, peers, logs, staged, divergedCopies);
         this.checkpointScrub = new CheckpointScrub(
-                directory, health, checkpointer, config.timeouts().scrubInterval());
+                directory.path(), health, checkpointer, config.timeouts().scrubInterval());
     }
 
     /// The [PeerRpc] method of [GroupLoop#answerReplica].
@@ -192,7 +193,7 @@ final class LocalReplica implements ReplicaRecovery.Replica {
     private void open() {
         try {
             staged.finishInstallation();
-            DurableFiles.createDirectories(directory);
+            DurableFiles.createDirectories(directory.path());
         } catch (IOException e) {
             throw new ReplicationException("cannot create directory " + directory, e);
         }

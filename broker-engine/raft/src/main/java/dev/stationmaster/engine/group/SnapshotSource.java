@@ -9,9 +9,9 @@ import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.ReplicatedLogs;
 import dev.stationmaster.engine.storage.PinnedFiles;
 import dev.stationmaster.engine.storage.SnapshotFile;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +31,7 @@ final class SnapshotSource {
             task -> Thread.ofVirtual().name("snapshot source").start(task);
 
     private final GroupId group;
-    private final Path directory;
+    private final OwnedDirectory directory;
     private final ReplicatedLogs logs;
     private final ReplicaHealth health;
     private final Supplier<@Nullable GroupLoop> currentLoop;
@@ -55,7 +55,7 @@ final class SnapshotSource {
     /// @param currentLoop null while the replica is closed
     SnapshotSource(
             GroupId group,
-            Path directory,
+            OwnedDirectory directory,
             ReplicatedLogs logs,
             ReplicaHealth health,
             Supplier<@Nullable GroupLoop> currentLoop) {

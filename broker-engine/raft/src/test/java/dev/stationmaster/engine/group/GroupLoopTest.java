@@ -13,6 +13,7 @@ import dev.stationmaster.engine.simulation.disk.SimulatedDisk;
 import dev.stationmaster.engine.storage.CheckpointFile;
 import dev.stationmaster.engine.storage.FileInUseException;
 import dev.stationmaster.engine.storage.UnreadableSegmentException;
+import dev.stationmaster.metadata.TestOwnership;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -55,7 +56,7 @@ class GroupLoopTest {
                 GROUP,
                 1,
                 false,
-                directory,
+                TestOwnership.of(directory),
                 (context, folder) -> new Machine(),
                 checkpointer,
                 new Deaf(),
@@ -112,7 +113,7 @@ class GroupLoopTest {
                 GROUP,
                 1,
                 false,
-                disk.mount(() -> {}),
+                TestOwnership.of(disk.mount(() -> {})),
                 (context, folder) -> new Machine(),
                 checkpointer,
                 new Deaf(),
@@ -124,7 +125,14 @@ class GroupLoopTest {
     @Test
     void aReplicaRequestThatIsQueuedWhenTheLoopStopsFails(@TempDir Path files) {
         GroupLoop stopping = new GroupLoop(
-                GROUP, 1, false, files, (_, _) -> new Machine(), new Checkpointer(), new Deaf(), GroupRuntime.SYSTEM);
+                GROUP,
+                1,
+                false,
+                TestOwnership.of(files),
+                (_, _) -> new Machine(),
+                new Checkpointer(),
+                new Deaf(),
+                GroupRuntime.SYSTEM);
         stopping.restore();
         stopping.close(0);
         CompletableFuture<byte[]> response = stopping.answerReplica(new byte[1]);

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.storage;
 
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -43,11 +44,11 @@ public final class ObsoleteFiles {
     }
 
     /// Deletes a directory with its present content, if it exists.
-    public static void deleteTree(Path directory) {
+    public static void deleteTree(OwnedDirectory directory) {
         try {
-            FileTrees.childrenFirst(directory).forEach(ObsoleteFiles::delete);
+            directory.delete(ObsoleteFiles::delete);
         } catch (IOException e) {
-            defer(directory, e);
+            defer(directory.path(), e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.storage;
 
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,10 +12,10 @@ import java.util.List;
 public final class PinnedFiles {
     private static final String SUFFIX = ".pinned";
 
-    private final Path directory;
+    private final OwnedDirectory directory;
     private final List<SnapshotFile> files;
 
-    private PinnedFiles(Path directory, List<SnapshotFile> files) {
+    private PinnedFiles(OwnedDirectory directory, List<SnapshotFile> files) {
         this.directory = directory;
         this.files = List.copyOf(files);
     }
@@ -23,14 +24,14 @@ public final class PinnedFiles {
     /// are pinned too; restoring it removes them.
     ///
     /// @param name distinguishes the pins of one group
-    public static PinnedFiles pin(Path group, String name) throws IOException {
-        Path directory = FileTrees.sibling(group, SUFFIX).resolve(name);
-        ObsoleteFiles.reclaim(directory);
+    public static PinnedFiles pin(OwnedDirectory group, String name) throws IOException {
+        OwnedDirectory directory = group.sibling(SUFFIX).resolve(name);
+        ObsoleteFiles.reclaim(directory.path());
         List<SnapshotFile> files = new ArrayList<>();
         try {
-            for (Path file : FileTrees.childrenFirst(group)) {
-                Path relative = group.relativize(file);
-                Path link = directory.resolve(relative);
+            for (Path file : group.tree()) {
+                Path relative = group.path().relativize(file);
+                Path link = directory.path().resolve(relative);
                 if (Files.isRegularFile(file) && FileTrees.link(link, file)) {
                     String separator = relative.getFileSystem().getSeparator();
                     files.add(new SnapshotFile(relative.toString().replace(separator, "/"), Files.size(link)));
@@ -44,8 +45,8 @@ public final class PinnedFiles {
     }
 
     /// Removes the pins that an earlier run left behind.
-    public static void releaseAll(Path group) throws IOException {
-        ObsoleteFiles.deleteTree(FileTrees.sibling(group, SUFFIX));
+    public static void releaseAll(OwnedDirectory group) throws IOException {
+        ObsoleteFiles.deleteTree(group.sibling(SUFFIX));
     }
 
     public List<SnapshotFile> files() {
@@ -55,7 +56,7 @@ public final class PinnedFiles {
     /// @param file position in [#files]
     public byte[] readChunk(int file, long offset) throws IOException {
         SnapshotFile pinned = files.get(file);
-        return pinned.readChunk(directory.resolve(pinned.name()), offset);
+        return pinned.readChunk(directory.path().resolve(pinned.name()), offset);
     }
 
     public void release() throws IOException {

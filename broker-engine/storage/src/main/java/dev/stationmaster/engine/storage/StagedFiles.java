@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.storage;
 
 import dev.stationmaster.metadata.FileReplacement;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -25,8 +26,9 @@ import java.util.function.LongConsumer;
 /// the
 /// first chunk that differs. Used by one thread.
 public final class StagedFiles {
+    private final OwnedDirectory owned;
     private final Path group;
-    private final Path staged;
+    private final OwnedDirectory staged;
     private final Path complete;
     private final Path replaced;
     private boolean sharing = true;
@@ -39,9 +41,17 @@ public final class StagedFiles {
         boolean chunkMatches(int file, long offset, byte[] digest) throws IOException;
     }
 
+    /// @param group `streams/GROUP` in the directory of a node
+    /// @deprecated use [#StagedFiles(OwnedDirectory)]
+    @Deprecated
     public StagedFiles(Path group) {
-        this.group = group;
-        this.staged = FileTrees.sibling(group, ".staged");
+        this(GroupDirectories.of(group.resolve("../..").normalize(), String.valueOf(group.getFileName())));
+    }
+
+    public StagedFiles(OwnedDirectory directory) {
+        this.owned = directory;
+        this.group = directory.path();
+        this.staged = directory.sibling(".staged");
         this.complete = FileTrees.sibling(group, ".new");
         this.replaced = FileTrees.sibling(group, ".old");
     }
@@ -49,7 +59,7 @@ public final class StagedFiles {
     /// Sets whether staged files may be hard links of the group's. They must not be if the group's files will be kept.
     public void setSharing(boolean allowed) throws IOException {
         if (sharing && !allowed) {
-            FileTrees.delete(staged);
+            staged.delete();
         }
         sharing = allowed;
     }
@@ -59,7 +69,7 @@ public final class StagedFiles {
     /// @param progress gets the number of bytes that are staged so far
     public void receive(List<SnapshotFile> files, Source source, LongConsumer progress) throws IOException {
         // What could not be discarded is compared with the source like any other staged file.
-        ObsoleteFiles.reclaim(staged);
+        ObsoleteFiles.reclaim(staged.path());
         removeOthers(files);
         long done = 0;
         for (int index = 0; index < files.size(); index++) {
@@ -67,10 +77,10 @@ public final class StagedFiles {
             receive(index, files.get(index), source, bytes -> progress.accept(before + bytes));
             done += files.get(index).length();
         }
-        for (Path path : FileTrees.childrenFirst(staged)) {
+        for (Path path : staged.tree()) {
             new FlushTarget(path).flush();
         }
-        if (new CheckpointFile(staged).read().isEmpty()) {
+        if (new CheckpointFile(staged.path()).read().isEmpty()) {
             throw new IOException("the snapshot in " + staged + " has no checkpoint");
         }
     }
@@ -78,17 +88,17 @@ public final class StagedFiles {
     private void removeOthers(List<SnapshotFile> files) throws IOException {
         Set<Path> wanted = new HashSet<>();
         for (SnapshotFile file : files) {
-            wanted.add(resolve(staged, file));
+            wanted.add(resolve(staged.path(), file));
         }
-        for (Path path : FileTrees.childrenFirst(staged)) {
+        staged.delete(path -> {
             if (!Files.isDirectory(path) && !wanted.contains(path.normalize())) {
                 ObsoleteFiles.delete(path);
             }
-        }
+        });
     }
 
     private void receive(int index, SnapshotFile file, Source source, LongConsumer progress) throws IOException {
-        Path target = resolve(staged, file);
+        Path target = resolve(staged.path(), file);
         Files.createDirectories(target.resolveSibling(".").normalize());
         boolean exists = Files.exists(target) || (sharing && FileTrees.link(target, resolve(group, file)));
         long length = exists ? Files.size(target) : 0;
@@ -133,7 +143,7 @@ public final class StagedFiles {
 
     /// Replaces the group's directory with what was received. The group must be closed.
     public void install() throws IOException {
-        rename(staged, complete);
+        rename(staged.path(), complete);
         finishInstallation();
     }
 
@@ -162,7 +172,11 @@ public final class StagedFiles {
         Path parent = group.toAbsolutePath().resolveSibling(".").normalize();
         if (Files.isDirectory(parent)) {
             try (DirectoryStream<Path> found = Files.newDirectoryStream(parent, replaced.getFileName() + "*")) {
-                found.forEach(ObsoleteFiles::deleteTree);
+                for (Path path : found) {
+                    String suffix = String.valueOf(path.getFileName())
+                            .substring(String.valueOf(group.getFileName()).length());
+                    ObsoleteFiles.deleteTree(owned.sibling(suffix));
+                }
             }
         }
     }

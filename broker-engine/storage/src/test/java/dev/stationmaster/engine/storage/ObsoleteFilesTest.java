@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.simulation.disk.HeldFiles;
 import dev.stationmaster.engine.simulation.disk.SimulatedDisk;
+import dev.stationmaster.metadata.TestOwnership;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -80,25 +81,25 @@ class ObsoleteFilesTest {
             ObsoleteFiles.delete(Files.writeString(group.resolve("1.seg"), "obsolete"));
             Files.writeString(
                     Files.createDirectory(root.resolve("group.staged")).resolve("1.seg"), content);
-            new StagedFiles(group).install();
+            new StagedFiles(TestOwnership.of(group)).install();
         }
 
         release();
 
         assertThat(Files.readString(group.resolve("1.seg"))).isEqualTo("second");
-        assertThat(FileTrees.childrenFirst(root)).hasSize(3);
+        assertThat(TestOwnership.of(root).tree()).hasSize(3);
     }
 
     @Test
     void pinnedAndStagedFilesAreDeletedLater() throws IOException {
         Files.createFile(Files.createDirectory(root.resolve("group.staged")).resolve("1.seg"));
         Files.createFile(Files.createDirectory(root.resolve("group.pinned")).resolve("1.seg"));
-        PinnedFiles.releaseAll(root.resolve("group"));
-        new StagedFiles(root.resolve("group")).discard();
+        PinnedFiles.releaseAll(TestOwnership.of(root).resolve("group"));
+        new StagedFiles(TestOwnership.of(root).resolve("group")).discard();
 
         release();
 
-        assertThat(FileTrees.childrenFirst(root)).hasSize(1);
+        assertThat(TestOwnership.of(root).tree()).hasSize(1);
     }
 
     @Test

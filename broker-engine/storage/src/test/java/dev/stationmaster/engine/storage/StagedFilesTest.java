@@ -3,6 +3,7 @@ package dev.stationmaster.engine.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stationmaster.metadata.TestOwnership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +35,8 @@ class StagedFilesTest implements StagedFiles.Source {
         group = Files.createDirectories(base.resolve("group/7")).getParent();
         Files.write(source.resolve("7/1.seg"), segment);
         new CheckpointFile(source).write(1, 50, new byte[0]);
-        pinned = PinnedFiles.pin(source, "transfer");
-        staged = new StagedFiles(group);
+        pinned = PinnedFiles.pin(TestOwnership.of(source), "transfer");
+        staged = new StagedFiles(TestOwnership.of(group));
     }
 
     @Override
@@ -93,7 +94,7 @@ class StagedFilesTest implements StagedFiles.Source {
     void aCrashBeforeTheFirstRenameChangesNothing() throws IOException {
         receive();
 
-        new StagedFiles(group).finishInstallation();
+        new StagedFiles(TestOwnership.of(group)).finishInstallation();
 
         assertThat(group.resolve("checkpoint")).doesNotExist();
     }
@@ -104,7 +105,7 @@ class StagedFilesTest implements StagedFiles.Source {
         Files.move(base.resolve("group.staged"), base.resolve("group.new"));
         Files.move(group, base.resolve("group.old"));
 
-        new StagedFiles(group).finishInstallation();
+        new StagedFiles(TestOwnership.of(group)).finishInstallation();
 
         assertInstalled();
     }

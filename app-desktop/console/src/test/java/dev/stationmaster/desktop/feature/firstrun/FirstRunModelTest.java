@@ -11,6 +11,8 @@ import dev.stationmaster.desktop.preview.PreviewCluster;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.task.DirectTaskRunner;
 import dev.stationmaster.gateway.contract.StationRequest;
+import dev.stationmaster.metadata.DirectoryKind;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,6 +82,7 @@ class FirstRunModelTest {
 
     @Test
     void aDamagedDataDirectoryIsReportedByTheCheck(@TempDir Path data) throws IOException {
+        OwnedDirectory.claim(data, DirectoryKind.CLUSTER);
         Files.writeString(data.resolve("cluster.json"), "{");
         FirstRunModel damaged = new FirstRunModel(new SupervisedCluster(data), runner, Clock.systemUTC(), ready::add);
 

@@ -4,7 +4,10 @@ import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.storage.FlushTarget;
+import dev.stationmaster.engine.storage.GroupDirectories;
+import dev.stationmaster.engine.storage.ObsoleteFiles;
 import dev.stationmaster.engine.storage.WholeFile;
+import dev.stationmaster.metadata.OwnedDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +20,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 
 /// The files that Ratis 3.3 keeps for one group on one node. They may only be changed while the group is closed.
 public final class RaftFiles {
+    private static final String DAMAGED = "damaged";
+
     private final GroupId group;
     private final Path nodeDirectory;
     private final Path directory;
@@ -41,6 +46,14 @@ public final class RaftFiles {
         return directory;
     }
 
+    /// As [#directory], for deleting.
+    public OwnedDirectory ownedDirectory() {
+        return GroupDirectories.node(nodeDirectory)
+                .resolve("raft")
+                .resolve("groups")
+                .resolve(String.valueOf(directory.getFileName()));
+    }
+
     GroupId group() {
         return group;
     }
@@ -60,7 +73,11 @@ public final class RaftFiles {
 
     /// Holds the damaged end of the log until the replica is refilled.
     Path damagedDirectory() {
-        return directory.resolve("damaged");
+        return directory.resolve(DAMAGED);
+    }
+
+    void deleteDamaged() {
+        ObsoleteFiles.deleteTree(ownedDirectory().resolve(DAMAGED));
     }
 
     /// Empty if the file is damaged or missing.

@@ -1,7 +1,6 @@
 package dev.stationmaster.engine.replication.ratis;
 
 import dev.stationmaster.engine.replication.LogProblem;
-import dev.stationmaster.engine.storage.ObsoleteFiles;
 import dev.stationmaster.engine.storage.StorageException;
 import java.io.IOException;
 import java.time.Duration;
@@ -136,7 +135,7 @@ final class ReplicaMonitor {
 
     private void poll() throws IOException {
         if (guard.abstention().isActive() && poll.run(guard.abstention())) {
-            ObsoleteFiles.deleteTree(files.damagedDirectory());
+            files.deleteDamaged();
         }
     }
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.stationmaster.engine.storage.FileTrees;
+import dev.stationmaster.metadata.TestOwnership;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -126,7 +126,7 @@ final class FileFaults {
 
     /// Like `rm -r to; cp -a from to`.
     static void copy(Path from, Path to) throws IOException {
-        FileTrees.delete(to);
+        TestOwnership.of(to).delete();
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
                 Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
