@@ -25,9 +25,10 @@ find_aot_cache() {
 }
 
 # As JvmSettings.filterUserOptions. The command of `run` gets the caller's values back.
-case $program in
-  node | gateway) ignored=$conflicting_options ;;
-  *) ignored="$conflicting_options|$single_process_options" ;;
+case "$program ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+  node*-javaagent:* | gateway*-javaagent:*) ignored=$conflicting_options ;;
+  node* | gateway*) ignored="$conflicting_options|$cache_disabling_options" ;;
+  *) ignored="$conflicting_options|$single_process_options|$cache_disabling_options" ;;
 esac
 for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
   eval "options=\${$variable:-}"

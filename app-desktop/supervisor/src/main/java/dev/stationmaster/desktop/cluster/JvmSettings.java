@@ -28,11 +28,15 @@ final class JvmSettings {
         return split(value("jit_server"));
     }
 
-    /// Removes the options that would stop one of our JVMs from the environment that it is about to get.
+    /// Removes the options that would stop one of our JVMs, or disable its AOT cache, from its environment.
     static void filterUserOptions(Map<String, String> environment) {
         for (String variable : USER_VARIABLES) {
             environment.computeIfPresent(variable, (_, options) -> {
-                String ignored = value("conflicting_options") + "|" + value("single_process_options");
+                String ignored = String.join(
+                        "|",
+                        value("conflicting_options"),
+                        value("single_process_options"),
+                        value("cache_disabling_options"));
                 String kept = (" " + options.replaceAll("\\s", " ") + " ")
                         .replaceAll(" ((" + ignored + ") )+", " ")
                         .strip();

@@ -41,6 +41,10 @@ class LaunchScriptTest {
                 "_JAVA_OPTIONS | -Xmx64m -verbose:gc -Xlog:gc* -Xlog:gc:stderr | -Xlog:gc:stderr",
                 "JDK_JAVA_OPTIONS | -Dname=\"a  $b\" -Xshare:off | -Dname=\"a  $b\"",
                 "JAVA_TOOL_OPTIONS | -agentlib:jdwp=transport=dt_socket,server=y,address=127.0.0.1:0 | ''",
+                "JAVA_TOOL_OPTIONS | --add-opens=java.base/java.lang=ALL-UNNAMED -XX:+UseCompactObjectHeaders | ''",
+                "JDK_JAVA_OPTIONS | --add-opens  java.base/java.io=ALL-UNNAMED -Da=b -XX:-UseCompressedOops | -Da=b",
+                "JDK_JAVA_OPTIONS | --module-path \"/a b/lib\" --add-modules absent -Da=b | -Da=b",
+                "JDK_JAVA_OPTIONS | --module-path='/a b/lib' -Da=b | --module-path='/a b/lib' -Da=b",
                 "JAVA_TOOL_OPTIONS | -XX:MaxPermSize=256m | " + LENIENT + "-XX:MaxPermSize=256m"
             })
     void optionsOfTheUsersProgramsDoNotStopOurs(String variable, String value, String kept) throws Exception {
@@ -63,6 +67,14 @@ class LaunchScriptTest {
     void aBareBrokerKeepsItsDebugger() throws Exception {
         Map<String, String> environment = Map.of("JAVA_TOOL_OPTIONS", "-agentlib:jdwp=server=y -Xms1g");
         assertThat(launch(environment, "echo $JAVA_TOOL_OPTIONS", "broker")).isEqualTo("-agentlib:jdwp=server=y");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-javaagent:agent.jar, true", "-Da=b, false"})
+    void aBareBrokerKeepsModuleOptionsOnlyForAnAgent(String otherOption, boolean isKept) throws Exception {
+        String opens = "--add-opens=java.base/java.lang=ALL-UNNAMED";
+        Map<String, String> environment = Map.of("JAVA_TOOL_OPTIONS", otherOption, "JDK_JAVA_OPTIONS", opens);
+        assertThat(launch(environment, "echo ${JDK_JAVA_OPTIONS:-}", "broker")).isEqualTo(isKept ? opens : "");
     }
 
     @ParameterizedTest
