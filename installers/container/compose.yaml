@@ -1,4 +1,5 @@
 # PostgreSQL, three nodes and two gateways. Checked with `docker compose config`; not yet run.
+# docs/development/packaging.md names the Docker version that this file needs.
 #   cd installers/container
 #   export STATIONMASTER_PASSWORD=… POSTGRES_PASSWORD=…
 #   docker compose run --build --rm init
