@@ -43,8 +43,14 @@ build_jars() {
   if command -v zip >/dev/null; then
     zip -qd "$work/app/org.apache.ratis.ratis-thirdparty-misc.jar" 'META-INF/native/*tcnative*'
   fi
+  list_shaded_libraries
   unseal "$work/app/org.tukaani.xz.jar"
   [ "$system" != macos ] || sign_inside_jars
+}
+
+list_shaded_libraries() {
+  jackson=$(printf '%s\n' "$work"/app/*.jackson.core.*.jar | paste -sd "$separator" -)
+  "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$jackson" installers/licenses/ShadedLibraries.java "$work/app"
 }
 
 # JDK 25 does not start if its AOT cache has a class of a sealed JAR, and that JAR is no longer at the path of the

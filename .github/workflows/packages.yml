@@ -198,8 +198,8 @@ jobs:
         with: { pattern: 'package-*', merge-multiple: true, path: release }
       - name: Generate the SBOM
         run: |
-          mvn -B -ntp --projects :app-desktop --also-make -Dmaven.test.skip -DskipTests package
-          cp app-desktop/console/target/sbom.cdx.json "release/stationmaster-${GITHUB_REF_NAME#v}.cdx.json"
+          installers/build jars
+          cp target/image-work/app/sbom.cdx.json "release/stationmaster-${GITHUB_REF_NAME#v}.cdx.json"
       - name: Generate and sign checksums
         env:
           GPG_KEY: ${{ secrets.GPG_PRIVATE_KEY }}

@@ -59,7 +59,7 @@
         <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>
       <plugin>
-        <!-- The software bill of materials of the whole product: target/sbom.cdx.json. -->
+        <!-- The software bill of materials of the whole product, target/sbom.cdx.json. installers/build adds the shaded libraries. -->
         <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId>
         <configuration>
           <projectType>application</projectType>

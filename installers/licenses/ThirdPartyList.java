@@ -121,10 +121,25 @@ final class ThirdPartyList {
             problems.add("No license text for " + jar + " " + licenses);
         }
         entries.stream().filter(LEGAL_FILE.asPredicate()).forEach(sources::add);
+        List<String> shaded = library.path("components")
+                .valueStream()
+                .map(ThirdPartyList::title)
+                .toList();
         list.add(
-                group + ":" + artifact + " " + library.path("version").asString(""),
-                List.of(Map.entry("License", String.join(", ", licenses)), Map.entry("Source", sourceUrl(library))),
+                title(library),
+                List.of(
+                        Map.entry("License", String.join(", ", licenses)),
+                        Map.entry("Source", sourceUrl(library)),
+                        Map.entry("Includes", String.join("\n    ", shaded))),
                 read(jar, sources));
+    }
+
+    private static String title(JsonNode library) {
+        return "%s:%s %s"
+                .formatted(
+                        library.get("group").asString(),
+                        library.get("name").asString(),
+                        library.get("version").asString());
     }
 
     private List<String> catalogTexts(String jar, List<String> licenses) {
