@@ -111,6 +111,9 @@ build_rehearsal() {
   [ "$variant" = -headless ] || [ -s "$app/stationmaster.aot" ] || fail "the console did not run; see $app/training/training.log"
   rm -r "$app/training"
   chmod 644 "$app"/*.aot "$app/postgres-template.zip"
+  # Unlike the other packages, a .zip or .msi stores local times.
+  [ "$system" != windows ] ||
+    "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$(class_path)" dev.stationmaster.desktop.cluster.PackageTimes "$app"
 }
 
 jar_names() {
@@ -167,4 +170,5 @@ copy_as_next_version() {
   chmod 644 "$app/metadata.jar"
   # They are stale now, and would only make the package slower to build.
   rm "$app"/*.aot
+  rm -f "$app/times.txt"
 }

@@ -5,6 +5,7 @@ import dev.stationmaster.desktop.cli.ConsoleOptions;
 import dev.stationmaster.desktop.cli.Preloader;
 import dev.stationmaster.desktop.cli.Version;
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.cluster.PackageTimes;
 import dev.stationmaster.desktop.remote.ConsoleRequest;
 import dev.stationmaster.desktop.system.ConsoleLog;
 import dev.stationmaster.metadata.OperatingSystem;
@@ -27,6 +28,7 @@ public final class Launcher {
         String[] words = OperatingSystem.current() == OperatingSystem.WINDOWS
                 ? WindowsArguments.ofThisProcess(arguments)
                 : arguments;
+        Optional<String> cacheProblem = PackageTimes.restoreInstalled();
         if (Version.isRequested(words)) {
             System.out.println(Version.line());
             return;
@@ -34,6 +36,9 @@ public final class Launcher {
         boolean isService = words.length > 1 && List.of("node", "gateway").contains(words[0]) && words[1].equals("run");
         if (isService || (words.length > 0 && List.of("up", "broker").contains(words[0]))) {
             ProcessLog.tellMore();
+            if (cacheProblem.isPresent()) {
+                LoggerFactory.getLogger(Launcher.class).warn("{}", cacheProblem.get());
+            }
         }
         if (isService || (words.length > 0 && words[0].equals("broker"))) {
             disableNettyDiagnostics();

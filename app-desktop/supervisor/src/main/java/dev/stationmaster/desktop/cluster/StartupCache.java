@@ -17,6 +17,7 @@ import java.util.Optional;
 ///
 /// A cache is valid only while its modification time equals that of the newest JAR beside it; `jpackage/launch.sh` has
 /// the same rule. The JVM's own check is not enough: JDK 25.0.3 runs the cached classes of a JAR that has changed.
+/// Later releases require each JAR's exact time; see [PackageTimes].
 enum StartupCache {
     DATABASE("postgres-template.zip"),
     // A JVM loads all classes of its AOT cache, so each program has its own.
