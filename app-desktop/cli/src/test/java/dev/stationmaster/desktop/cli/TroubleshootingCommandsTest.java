@@ -156,6 +156,7 @@ class TroubleshootingCommandsTest {
     @DisabledOnOs(OS.WINDOWS)
     void fixMakesEveryCopyOfTheDatabasePrivate(String name) throws IOException {
         Path database = Files.createDirectory(data.resolve(name));
+        Files.writeString(database.resolve("PG_VERSION"), "17");
         Files.setPosixFilePermissions(database, PosixFilePermissions.fromString("rwxr-xr-x"));
 
         assertThat(run("doctor", "permissions", "--fix").exit()).isZero();
