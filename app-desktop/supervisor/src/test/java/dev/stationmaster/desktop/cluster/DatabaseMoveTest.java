@@ -114,6 +114,7 @@ class DatabaseMoveTest {
 
     @Test
     void anExternalDatabaseCountsOnlyOnceItsUrlIsSaved() throws IOException {
+        data.create();
         Files.createDirectories(data.postgres().resolve("obstacle"));
         assertThatThrownBy(() -> startAndAddUser(Optional.empty(), "none"))
                 .hasMessageContaining(data.postgres().toString());
