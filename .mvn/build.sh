@@ -48,8 +48,13 @@ changed_since() {
 build_is_stale() (
   set -- "$home/pom.xml" "$home"/README.* "$home"/docs/*.md "$home"/docs/*/*.md
   for module in $(product_modules); do set -- "$@" "$home/$module/pom.xml" "$home/$module/src/main"; done
-  changed_since "$home/target/run.args" "$@"
+  changed_since "$home/target/run.args" "$@" || libraries_are_gone
 )
+
+# The local Maven repository may have been deleted since the build, as with a temporary home directory.
+libraries_are_gone() {
+  [ -r "$home/target/libraries.txt" ] && read -r library <"$home/target/libraries.txt" && [ ! -e "$library" ]
+}
 
 tests_are_stale() (
   set -- "$home/target/run.args" "$home/.ci/tests/src"
