@@ -54,7 +54,11 @@ public enum DirectoryKind {
     TEMPORARY(List.of(), Evidence.exists("temporary.lock")),
 
     /// Extracted PostgreSQL programs, or a database that is being created, all of which is ours.
-    POSTGRES(List.of(), new Evidence("unpacked", "^/postgres-\\w+-\\w+\\.txz "), Evidence.exists("unpacked.crc32"));
+    POSTGRES(
+            List.of(),
+            new Evidence("unpacked", "^/postgres-\\w+-\\w+\\.txz "),
+            Evidence.exists("unpacked.crc32"),
+            new Evidence("postmaster.opts", "\"cluster_name=stationmaster\""));
 
     private final List<String> names;
     private final List<Evidence> evidence;
