@@ -67,11 +67,15 @@ final class AmqpSample {
     }
 
     static Connection connect(ClusterProcess cluster) throws Exception {
+        return connect(cluster, "root", SampleData.ROOT_PASSWORD);
+    }
+
+    static Connection connect(ClusterProcess cluster, String user, String password) throws Exception {
         ConnectionFactory factory = new ConnectionFactory();
         factory.setHost("127.0.0.1");
         factory.setPort(cluster.port("amqp"));
-        factory.setUsername("root");
-        factory.setPassword(SampleData.ROOT_PASSWORD);
+        factory.setUsername(user);
+        factory.setPassword(password);
         factory.setHandshakeTimeout((int) TIMEOUT.toMillis());
         return factory.newConnection();
     }

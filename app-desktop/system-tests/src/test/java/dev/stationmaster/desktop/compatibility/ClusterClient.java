@@ -74,14 +74,30 @@ final class ClusterClient implements AutoCloseable {
                 .POST(body(body)));
     }
 
+    /// Whether a web page from `origin` may call the management API.
+    boolean allowsOrigin(String origin) throws IOException, InterruptedException {
+        HttpRequest request = request("console/stations")
+                .header("Authorization", "Bearer " + token)
+                .header("Origin", origin)
+                .build();
+        return http.send(request, HttpResponse.BodyHandlers.discarding())
+                .headers()
+                .allValues("Access-Control-Allow-Origin")
+                .contains(origin);
+    }
+
     /// Sends a JSON request to the brokers and fails if the response is an error.
     JsonNode call(String subject, Map<String, ?> body) throws InterruptedException {
         return parse(subject, nats.request(subject, JSON.writeValueAsBytes(body), TIMEOUT));
     }
 
     Optional<JsonNode> findStream(String name) throws InterruptedException {
-        String subject = "$JS.API.STREAM.INFO." + name;
-        Message reply = nats.request(subject, new byte[0], TIMEOUT);
+        return find("$JS.API.STREAM.INFO." + name, Map.of());
+    }
+
+    /// Like [#call], but returns empty for the error 404.
+    Optional<JsonNode> find(String subject, Map<String, ?> body) throws InterruptedException {
+        Message reply = nats.request(subject, JSON.writeValueAsBytes(body), TIMEOUT);
         return reply != null && JSON.readTree(reply.getData()).at("/error/code").asInt(0) == 404
                 ? Optional.empty()
                 : Optional.of(parse(subject, reply));

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
@@ -17,6 +18,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class ClusterContents {
     /// A longer payload is replaced by its digest.
     private static final int PAYLOAD_CHARS_MAX = 200;
+
+    private static final int HEADER_CHARS_MAX = 10_000;
+
     private static final List<String> INTERNAL_STREAMS = List.of(
             "$SM_amqp_topology",
             "$SM_mqtt_backlog",
@@ -38,6 +42,7 @@ final class ClusterContents {
         contents.readStations();
         contents.readStreams();
         contents.readDeadLetters();
+        contents.readJobs();
         contents.readSchemas();
         contents.readUsersAndNotifications();
         return contents.items;
@@ -76,7 +81,13 @@ final class ClusterContents {
         }
         for (JsonNode row : client.get("groups").get("groups")) {
             String name = row.get("station").asString() + "/" + row.get("group").asString();
-            ObjectNode settings = (ObjectNode) client.get("groups/" + name).get("settings");
+            JsonNode group = client.get("groups/" + name);
+            if (DeadLetterSample.ownsStation(row.get("station").asString())) {
+                // Each leader counts this time from its election.
+                group.at("/blockedKeys/blocked").forEach(key -> ((ObjectNode) key).remove("sinceMillis"));
+                items.put("ledger " + name, only(group, "ledger", "blockedKeys"));
+            }
+            ObjectNode settings = (ObjectNode) group.get("settings");
             // The end of a pause is computed from the clock and varies by milliseconds.
             settings.put("isPaused", !settings.remove("pausedUntilMillis").isNull());
             items.put("group " + name, settings);
@@ -98,8 +109,10 @@ final class ClusterContents {
     private void readStreams() throws InterruptedException {
         for (JsonNode stream : streams()) {
             String name = stream.get("config").get("name").asString();
-            // These change at the start: schedules fire, and connected sessions become disconnected.
-            if (name.startsWith(ScheduleSample.DUE_STREAM_PREFIX) || name.equals("$SM_mqtt_sessions")) {
+            // These change at the start: schedules fire, jobs continue, and connected sessions become disconnected.
+            if (name.startsWith(ScheduleSample.DUE_STREAM_PREFIX)
+                    || name.startsWith(JobSample.INTERRUPTED)
+                    || name.equals("$SM_mqtt_sessions")) {
                 items.put("stream " + name, only(stream, "config", "created"));
                 continue;
             }
@@ -118,24 +131,54 @@ final class ClusterContents {
     private void readMessages(String stream, int count) throws InterruptedException {
         long sequence = 0;
         for (int read = 0; read < count; read++) {
-            ObjectNode message = (ObjectNode)
-                    client.call("$JS.API.STREAM.MSG.GET." + stream, Map.of("seq", sequence + 1, "next_by_subj", ">"))
-                            .get("message");
-            String payload = message.path("data").asString("");
-            if (payload.length() > PAYLOAD_CHARS_MAX) {
-                message.put("data", "sha256:" + DataFixture.sha256(payload.getBytes(UTF_8)));
+            Optional<JsonNode> next =
+                    client.find("$JS.API.STREAM.MSG.GET." + stream, Map.of("seq", sequence + 1, "next_by_subj", ">"));
+            if (next.isEmpty()) {
+                // The count includes resent copies, which only their group can read.
+                return;
             }
+            ObjectNode message = (ObjectNode) next.get().get("message");
+            maybeDigest(message, "data", PAYLOAD_CHARS_MAX);
+            maybeDigest(message, "hdrs", HEADER_CHARS_MAX);
             sequence = message.get("seq").asLong();
             items.put("message " + stream + " " + sequence, message);
         }
     }
 
+    private static void maybeDigest(ObjectNode message, String field, int charsMax) {
+        String value = message.path(field).asString("");
+        if (value.length() > charsMax) {
+            message.put(field, "sha256:" + DataFixture.sha256(value.getBytes(UTF_8)));
+        }
+    }
+
     private void readDeadLetters() throws IOException, InterruptedException {
-        JsonNode page = client.get("deadletters");
+        JsonNode page = client.get("deadletters?limit=100");
+        assertThat(page.get("deadLetters")).hasSize(page.get("total").asInt());
         items.put("dead letter retention", only(page, "keptHours"));
         for (JsonNode letter : page.get("deadLetters")) {
             long id = letter.get("id").asLong();
-            items.put("dead letter " + id, only(client.get("deadletters/" + id), "letter", "headers", "deliveries"));
+            ObjectNode item = only(client.get("deadletters/" + id), "letter", "headers", "deliveries");
+            if (letter.get("station").asString().equals(JobSample.INTERRUPTED)) {
+                item.withObjectProperty("letter").remove(List.of("resent", "resentMillis"));
+            }
+            items.put("dead letter " + id, item);
+        }
+    }
+
+    /// Only those of [JobSample]: jobs that have ended expire.
+    private void readJobs() throws IOException, InterruptedException {
+        for (JsonNode job : JobSample.jobsOf(client, JobSample.PAUSED)) {
+            ObjectNode item = (ObjectNode) job;
+            item.set(
+                    "outcomes",
+                    client.get("jobs/" + job.get("id") + "/outcomes").get("outcomes"));
+            items.put("job " + job.get("id"), item);
+        }
+        for (JsonNode job : JobSample.jobsOf(client, JobSample.INTERRUPTED)) {
+            items.put(
+                    "job " + job.get("id"),
+                    only(job, "kind", "station", "total", "itemsPerSecond", "user", "createdMillis"));
         }
     }
 

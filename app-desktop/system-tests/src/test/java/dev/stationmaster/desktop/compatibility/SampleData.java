@@ -17,6 +17,7 @@ final class SampleData {
     static final String ROOT_PASSWORD = "fixture-root-password";
     static final String USER_PASSWORD = "fixture-user-password";
     static final String CONNECTION_TOKEN = "fixture-connection-token";
+    static final String ALLOWED_ORIGIN = "https://shop.example";
     static final Duration CENTURY = Duration.ofDays(36_500);
 
     private final ClusterClient client;
@@ -29,8 +30,8 @@ final class SampleData {
 
     /// Creates stations, a plain stream, consumers, schemas, users and settings.
     void create() throws Exception {
-        createStation("orders", 2, replicas);
-        createStation("invoices", 1, 1);
+        createStation(client, "orders", 2, replicas);
+        createStation(client, "invoices", 1, 1);
         client.post("stations/orders", Map.of("addTags", List.of("shop"), "idempotencyWindowMillis", 30_000));
         createGroup("billing", 10);
         createGroup("shipping", 1);
@@ -73,7 +74,7 @@ final class SampleData {
         client.post("stations/invoices", Map.of("retentionType", "bytes", "retentionValue", round * 10_000_000));
     }
 
-    private void createStation(String name, int partitions, int stationReplicas)
+    static void createStation(ClusterClient client, String name, int partitions, int stationReplicas)
             throws IOException, InterruptedException {
         client.post(
                 "stations",
@@ -95,16 +96,21 @@ final class SampleData {
     }
 
     private void createGroup(String name, int deliveriesMax) throws InterruptedException {
+        createGroup(client, "orders", name, Duration.ofMinutes(10), deliveriesMax);
+    }
+
+    static void createGroup(ClusterClient client, String station, String name, Duration ackWait, int deliveriesMax)
+            throws InterruptedException {
         client.call(
                 "$memphis_consumer_creations",
                 Map.ofEntries(
                         entry("name", name),
                         entry("username", "root"),
-                        entry("station_name", "orders"),
+                        entry("station_name", station),
                         entry("connection_id", "fixture"),
                         entry("consumer_type", "application"),
                         entry("consumers_group", name),
-                        entry("max_ack_time_ms", 600_000),
+                        entry("max_ack_time_ms", ackWait.toMillis()),
                         entry("max_msg_deliveries", deliveriesMax),
                         entry("start_consume_from_sequence", 1),
                         entry("last_messages", -1),
@@ -171,7 +177,13 @@ final class SampleData {
         client.pull("orders$1", "shipping").nak();
         client.pull("orders$1", "shipping").ackSync(TIMEOUT);
         client.nats().publish("invoices$1.final", ("not an invoice " + round).getBytes(UTF_8));
-        await().atMost(TIMEOUT)
-                .until(() -> client.get("deadletters").get("total").asInt(), total -> total == 2 * round);
+        for (String station : List.of("orders", "invoices")) {
+            await().atMost(TIMEOUT)
+                    .until(
+                            () -> client.get("deadletters?station=" + station)
+                                    .get("total")
+                                    .asInt(),
+                            total -> total == round);
+        }
     }
 }

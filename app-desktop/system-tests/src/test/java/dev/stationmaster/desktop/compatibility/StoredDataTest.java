@@ -17,9 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,7 +49,11 @@ class StoredDataTest {
             .toAbsolutePath();
 
     /// Holds the most kinds of data. The long run opens all fixtures.
-    private static final Path FIXTURE_OF_EVERY_RUN = FIXTURES.resolve("584dd6ee/full-three-nodes-killed");
+    private static final Path FIXTURE_OF_EVERY_RUN = FIXTURES.resolve("68a33c26/full-three-nodes-killed");
+
+    private interface Check {
+        void run() throws Exception;
+    }
 
     static List<DataFixture> fixtures() throws IOException {
         String namePart = System.getenv("STATIONMASTER_FIXTURES");
@@ -127,9 +136,50 @@ class StoredDataTest {
             int rounds = (int) expected.keySet().stream()
                     .filter(name -> name.startsWith("stream " + ScheduleSample.DUE_STREAM_PREFIX))
                     .count();
+            List<Check> checks = new ArrayList<>();
             if (rounds > 0) {
-                assertFullFixtureWorks(cluster, client, rounds);
-                assertEventsAreServed(client, events);
+                checks.add(() -> assertFullFixtureWorks(cluster, client, rounds));
+                checks.add(() -> assertEventsAreServed(client, events));
+            }
+            if (DeadLetterSample.isIn(expected)) {
+                checks.addAll(checksOfLevel7(cluster, client, expected, rounds));
+            }
+            runConcurrently(checks);
+        }
+    }
+
+    private static List<Check> checksOfLevel7(
+            ClusterProcess cluster, ClusterClient client, SortedMap<String, JsonNode> stored, int rounds) {
+        List<Check> checks = new ArrayList<>();
+        for (int round = 1; round <= rounds; round++) {
+            DeadLetterSample sample = new DeadLetterSample(client, round);
+            checks.add(() -> sample.assertWorks(stored));
+        }
+        checks.add(() -> SharedQueueSample.assertWorks(cluster, client));
+        checks.add(new JobSample(client)::assertPausedJobsResume);
+        checks.add(new JobSample(client)::assertInterruptedJobsContinue);
+        checks.add(() -> {
+            assertThat(client.allowsOrigin(SampleData.ALLOWED_ORIGIN)).isTrue();
+            assertThat(client.allowsOrigin("https://other.example")).isFalse();
+        });
+        if (LossSample.isIn(stored)) {
+            checks.add(() -> LossSample.assertIsReported(client));
+        }
+        return checks;
+    }
+
+    /// The checks use different stations, and mostly wait.
+    private static void runConcurrently(List<Check> checks) throws InterruptedException, ExecutionException {
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<?>> results = new ArrayList<>();
+            for (Check check : checks) {
+                results.add(executor.submit(() -> {
+                    check.run();
+                    return null;
+                }));
+            }
+            for (Future<?> result : results) {
+                result.get();
             }
         }
     }
