@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,9 +32,9 @@ import javafx.scene.Scene;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 
-/// Opens the screens of the console of release 0.4.0; `ReleasedClientsTest` runs it on that release's class path.
-/// The arguments are the URL of the management API and a scratch directory. Exits with 1 if a request fails, a thread
-/// throws, or a screen does not show its data.
+/// Opens the screens of the console of release 0.4.0 or later; `ReleasedClientsTest` runs it on that release's class path.
+/// The arguments are the URL of the management API, a scratch directory, and a line `ADDRESS | TEXT` for each screen that
+/// 0.4.0 lacks. Exits with 1 if a request fails, a thread throws, or a screen does not show its data.
 final class ConsoleTour {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Set<String> FAILURES = ConcurrentHashMap.newKeySet();
@@ -72,7 +73,11 @@ final class ConsoleTour {
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> FAILURES.add(thread.getName() + ": " + failure));
         Platform.startup(() -> {});
         try {
-            tour(new HttpConsoleLink(new Credentials(URI.create(arguments[0]), "root", "memphis")), Path.of(arguments[1]));
+            List<Map.Entry<Place, String>> screens = new ArrayList<>(SCREENS);
+            arguments[2].lines()
+                    .map(line -> line.split(" \\| ", 2))
+                    .forEach(columns -> screens.add(Map.entry(Place.of(columns[0]).orElseThrow(), columns[1])));
+            tour(new HttpConsoleLink(new Credentials(URI.create(arguments[0]), "root", "memphis")), Path.of(arguments[1]), screens);
         } catch (RuntimeException failure) {
             FAILURES.add("the tour ended early: " + failure);
         }
@@ -80,11 +85,11 @@ final class ConsoleTour {
         System.exit(FAILURES.isEmpty() ? 0 : 1);
     }
 
-    private static void tour(ConsoleLink link, Path scratch) throws InterruptedException {
+    private static void tour(ConsoleLink link, Path scratch, List<Map.Entry<Place, String>> screens) throws InterruptedException {
         FxTaskRunner runner = new FxTaskRunner();
         ConsoleRooms console = onFxThread(() -> open((ConsoleLink) watched(ConsoleLink.class, link), runner, scratch));
         runner.every(Duration.ofSeconds(1), console::tick);
-        for (Map.Entry<Place, String> screen : SCREENS) {
+        for (Map.Entry<Place, String> screen : screens) {
             Platform.runLater(() -> console.desk().navigator().go(screen.getKey()));
             Instant deadline = Instant.now().plus(TIMEOUT);
             String text;

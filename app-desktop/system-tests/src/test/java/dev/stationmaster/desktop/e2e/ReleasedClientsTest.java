@@ -13,20 +13,27 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs the command line and the console of release 0.4.0 against a cluster of this build, which holds jobs, problems
-/// and audit entries of kinds that the release does not know.
+/// Runs the command line and the console of releases 0.4.0 and 0.5.0 against a cluster of this build, which holds jobs,
+/// problems and audit entries of kinds that 0.4.0 does not know.
+@ParameterizedClass(name = "{0}")
+@ValueSource(strings = {ReleasedClientsTest.RELEASE_0_4, ReleasedClientsTest.RELEASE_0_5})
 @LongRunOnly
 @NeedsPosix
 @StartsProcesses
 class ReleasedClientsTest {
-    private static final String RELEASE = "584dd6ee";
+    static final String RELEASE_0_4 = "584dd6ee";
+    static final String RELEASE_0_5 = "68a33c26";
+
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /// Commands of this build. DIR stands for the test's directory.
@@ -45,13 +52,15 @@ class ReleasedClientsTest {
             produce --topic home/hall/temp 21 --retain
             exchange send amq.topic 22 --key home.attic.temp
             schema add order DIR/order.json
+            station create tickets
+            produce tickets {"id":"T-1042"}
             kv create flags
             kv put flags checkout enabled
             object create files
             object put files DIR/order.json
             """;
 
-    /// Commands of the release, each with a text that its output must contain.
+    /// Commands of both releases, each with a text that its output must contain.
     private static final String COMMANDS = """
             status | healthy
             doctor ports | ports
@@ -98,16 +107,35 @@ class ReleasedClientsTest {
             station rm legacy --yes | legacy
             """;
 
-    @TempDir
-    static Path directory;
+    private static final String COMMANDS_SINCE_0_5 = """
+            map | orders
+            follow T-1042 | tickets
+            station create copies | copies
+            replay orders --to-station copies | Sent 20 messages.
+            replay --file DIR/orders.jsonl --to-station copies | Sent 20 messages.
+            replay orders --dead-letters --to-group billing | Sent 4 messages.
+            job ls | replay
+            user add grace --publish orders | grace
+            """;
 
+    /// Addresses of screens, each with a text that it must show.
+    private static final String SCREENS_SINCE_0_5 = """
+            overview | shipping
+            follow?text=T-1042 | tickets
+            """;
+
+    private static Path directory;
     private static InstalledRelease release;
     private static RunningCluster cluster;
 
-    @BeforeAll
-    static void start() throws IOException {
+    @Parameter
+    String commit;
+
+    @BeforeParameterizedClassInvocation
+    static void start(String commit, @TempDir Path temporary) throws IOException {
+        directory = temporary;
         release = new InstalledRelease(directory.resolve("lib"), InstalledRelease.Layout.CHECKOUT);
-        release.install(InstalledRelease.checkoutOf(RELEASE));
+        release.install(InstalledRelease.checkoutOf(commit));
         Files.writeString(directory.resolve("order.json"), "{\"type\": \"object\"}");
         cluster = RunningCluster.start(Product.newData("released-clients"), "--protocols", "mqtt,amqp");
         for (String line : SETUP.lines().toList()) {
@@ -118,17 +146,19 @@ class ReleasedClientsTest {
         }
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() {
         if (cluster != null) {
             cluster.close();
             Product.deleteExceptLogs(cluster.data());
+            cluster = null;
         }
     }
 
     @TestFactory
     Stream<DynamicTest> theReleasedCommandLineWorks() {
-        return COMMANDS.lines().map(line -> line.split(" \\| ", 2)).map(columns -> {
+        String commands = commit.equals(RELEASE_0_4) ? COMMANDS : COMMANDS + COMMANDS_SINCE_0_5;
+        return commands.lines().map(line -> line.split(" \\| ", 2)).map(columns -> {
             List<String> command = new ArrayList<>(release.launcher());
             command.addAll(arguments(columns[0]));
             command.addAll(List.of("--data", cluster.data().toString()));
@@ -156,7 +186,8 @@ class ReleasedClientsTest {
                         Checkout.path("app-desktop/system-tests/src/test/released/ConsoleTour.java")
                                 .toString(),
                         cluster.ready().get("api").asString(),
-                        directory.toString()));
+                        directory.toString(),
+                        commit.equals(RELEASE_0_4) ? "" : SCREENS_SINCE_0_5));
 
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
     }

@@ -68,7 +68,9 @@ class UpgradeTest {
         "e08d671d, CHECKOUT, 3",
         "e08d671d, PACKAGE, 3",
         "584dd6ee, CHECKOUT, 3",
-        "584dd6ee, PACKAGE, 1"
+        "584dd6ee, PACKAGE, 1",
+        "68a33c26, PACKAGE, 3",
+        "68a33c26, CHECKOUT, 1"
     })
     void aClusterUpgradesNodeByNodeUnderLoad(String release, InstalledRelease.Layout layout, int nodes)
             throws IOException {
