@@ -188,7 +188,7 @@ class UserFilesTest {
             for (ArgSpec argument : command.args()) {
                 if (argument instanceof OptionSpec flag && flag.longestName().equals("--yes")) {
                     arguments.add("--yes");
-                } else if (argument.required() && argument != named) {
+                } else if (argument.required() && !argument.equals(named)) {
                     if (argument instanceof OptionSpec required) {
                         arguments.add(required.longestName());
                     }
