@@ -5,10 +5,12 @@ import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.group.MemoryAdmission;
 import dev.stationmaster.engine.group.MemoryStatus;
 import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.link.RouteSettings;
 import dev.stationmaster.engine.metrics.MicrometerMetrics;
 import dev.stationmaster.engine.metrics.NodeMeter;
 import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.metrics.registry.MetricsRegistry;
+import dev.stationmaster.engine.metrics.registry.OtlpIdentity;
 import dev.stationmaster.engine.metrics.registry.OtlpSettings;
 import java.nio.file.Path;
 import java.util.Map;
@@ -21,7 +23,8 @@ final class MetricsSetup {
     /// Nothing is recorded without a monitoring port or an OTLP endpoint, because nothing could read it.
     ///
     /// @throws StartFailure if an OTLP variable has an invalid value
-    static NodeMetrics open(NodeConfig config, Map<String, String> environment, Steps started) {
+    static NodeMetrics open(
+            NodeConfig config, Optional<RouteSettings> routes, Map<String, String> environment, Steps started) {
         Optional<OtlpSettings> otlp;
         try {
             otlp = OtlpSettings.from(environment);
@@ -31,11 +34,20 @@ final class MetricsSetup {
         if (config.ports().monitor() < 0 && otlp.isEmpty()) {
             return NodeMetrics.NONE;
         }
-        MetricsRegistry registry = new MetricsRegistry(otlp, config.serverName());
+        MetricsRegistry registry = new MetricsRegistry(otlp, identity(config, routes));
         started.add("metrics", registry);
         return config.isBare()
                 ? new MicrometerMetrics(registry)
                 : new MicrometerMetrics(registry, "node", Integer.toString(config.node()));
+    }
+
+    /// A bare broker without a named cluster has a cluster name of its own. Nodes without a supervisor always have TLS
+    /// between them.
+    private static OtlpIdentity identity(NodeConfig config, Optional<RouteSettings> routes) {
+        String cluster =
+                routes.map(RouteSettings::name).filter(name -> !name.isEmpty()).orElse(config.clusterName());
+        boolean isSupervised = !config.isBare() && config.network().peerTls().isEmpty();
+        return new OtlpIdentity(cluster, config.serverName(), isSupervised);
     }
 
     static void addHeadroom(NodeMetrics metrics, Path directory, MemoryAdmission memory) {

@@ -64,7 +64,7 @@ final class Node implements AutoCloseable {
                         Thread.ofPlatform().daemon().name("node-timer").factory(),
                         new ThreadPoolExecutor.DiscardPolicy()),
                 new LeafPart(terms),
-                MetricsSetup.open(config, Variables.all(), started),
+                MetricsSetup.open(config, routes, Variables.all(), started),
                 new PendingAcks(),
                 metadata);
         this.protocols = new ProtocolPart(config, parts);

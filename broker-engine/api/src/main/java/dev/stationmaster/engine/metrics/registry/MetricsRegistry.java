@@ -17,17 +17,54 @@ public final class MetricsRegistry implements AutoCloseable {
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     private final PrometheusMeterRegistry prometheus = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final @Nullable OtlpPublisher otlp;
+    private final CompositeMeterRegistry pushed = new CompositeMeterRegistry();
+    private final Optional<OtlpSettings> settings;
     private final MeterRegistry meters;
+    private volatile Runnable beforePush = () -> {};
 
-    /// @param instance distinguishes this process from the others of the cluster in OTLP
+    // Written under the lock. There is no publisher without settings, or after `close`.
+    private volatile @Nullable OtlpPublisher otlp;
+    private OtlpIdentity identity;
+
+    /// For a process that does not know its cluster yet.
+    ///
+    /// @param instance distinguishes this process from all others in OTLP
     public MetricsRegistry(Optional<OtlpSettings> settings, String instance) {
-        if (settings.isPresent()) {
-            otlp = new OtlpPublisher(settings.get(), "stationmaster", instance);
-            meters = new CompositeMeterRegistry().add(prometheus).add(otlp);
-        } else {
-            otlp = null;
-            meters = prometheus;
+        this(settings, new OtlpIdentity("", instance, false));
+    }
+
+    public MetricsRegistry(Optional<OtlpSettings> settings, OtlpIdentity identity) {
+        this.settings = settings;
+        this.identity = identity;
+        this.meters = settings.isEmpty()
+                ? prometheus
+                : new CompositeMeterRegistry().add(prometheus).add(pushed);
+        settings.ifPresent(this::startPublisher);
+    }
+
+    private void startPublisher(OtlpSettings target) {
+        OtlpPublisher publisher = new OtlpPublisher(target, identity, this::push);
+        pushed.add(publisher);
+        otlp = publisher;
+    }
+
+    private void push() {
+        beforePush.run();
+        // Not before: that may have changed the identity.
+        OtlpPublisher publisher = otlp;
+        if (publisher != null) {
+            publisher.push();
+        }
+    }
+
+    /// Under another identity the pushed series are new ones, so counters and timers start at zero.
+    public synchronized void setIdentity(OtlpIdentity next) {
+        OtlpPublisher previous = otlp;
+        if (previous != null && !next.equals(identity)) {
+            identity = next;
+            previous.stop();
+            pushed.remove(previous);
+            startPublisher(settings.orElseThrow());
         }
     }
 
@@ -54,15 +91,24 @@ public final class MetricsRegistry implements AutoCloseable {
                 .toArray(Duration[]::new);
     }
 
+    /// For meters that are both scraped and pushed.
     public MeterRegistry meters() {
         return meters;
     }
 
+    /// For meters that are only scraped.
+    public MeterRegistry scrapedMeters() {
+        return prometheus;
+    }
+
+    /// For meters that are only pushed; empty without OTLP.
+    public Optional<MeterRegistry> pushedMeters() {
+        return settings.map(_ -> pushed);
+    }
+
     /// Runs `refresh` before each OTLP push, for meters that are updated on demand.
     public void beforePush(Runnable refresh) {
-        if (otlp != null) {
-            otlp.beforePublish(refresh);
-        }
+        beforePush = refresh;
     }
 
     public String scrape() {
@@ -75,9 +121,11 @@ public final class MetricsRegistry implements AutoCloseable {
 
     /// Stops without a last push, which an unreachable receiver would block beyond the shutdown timeout.
     @Override
-    public void close() {
-        if (otlp != null) {
-            otlp.stop();
+    public synchronized void close() {
+        OtlpPublisher publisher = otlp;
+        otlp = null;
+        if (publisher != null) {
+            publisher.stop();
         }
     }
 }

@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.Clock;
 import io.micrometer.registry.otlp.OtlpConfig;
 import io.micrometer.registry.otlp.OtlpMeterRegistry;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -12,29 +11,31 @@ import org.jspecify.annotations.Nullable;
 /// Pushes its meters over OTLP/HTTP on a daemon thread. Micrometer reads headers and additional resource attributes
 /// from the standard `OTEL_*` variables, and logs a failed push.
 final class OtlpPublisher extends OtlpMeterRegistry {
-    private volatile @Nullable Runnable beforePublish;
+    /// Null until the constructor, whose superclass starts the thread, has returned.
+    private volatile @Nullable Runnable onInterval;
 
-    OtlpPublisher(OtlpSettings settings, String service, String instance) {
+    /// @param onInterval runs when a push is due, and calls [#push]
+    OtlpPublisher(OtlpSettings settings, OtlpIdentity identity, Runnable onInterval) {
         super(
-                new Config(settings, service, instance),
+                new Config(settings, identity),
                 Clock.SYSTEM,
                 Thread.ofPlatform().daemon().name("otlp export").factory());
-    }
-
-    void beforePublish(Runnable refresh) {
-        beforePublish = refresh;
+        this.onInterval = onInterval;
     }
 
     @Override
     protected void publish() {
-        Runnable refresh = beforePublish;
-        if (refresh != null) {
-            refresh.run();
+        Runnable due = onInterval;
+        if (due != null) {
+            due.run();
         }
+    }
+
+    void push() {
         super.publish();
     }
 
-    private record Config(OtlpSettings settings, String service, String instance) implements OtlpConfig {
+    private record Config(OtlpSettings settings, OtlpIdentity identity) implements OtlpConfig {
         @Override
         public @Nullable String get(String key) {
             return null;
@@ -57,10 +58,7 @@ final class OtlpPublisher extends OtlpMeterRegistry {
 
         @Override
         public Map<String, String> resourceAttributes() {
-            Map<String, String> attributes = new HashMap<>(OtlpConfig.super.resourceAttributes());
-            attributes.putIfAbsent("service.name", service);
-            attributes.put("service.instance.id", instance);
-            return attributes;
+            return identity.resourceAttributes(OtlpConfig.super.resourceAttributes());
         }
     }
 }

@@ -13,42 +13,50 @@ public record OtlpSettings(URI endpoint, Duration interval) {
     public static final String ENDPOINT_VARIABLE = "STATIONMASTER_OTLP_ENDPOINT";
     public static final String INTERVAL_VARIABLE = "STATIONMASTER_OTLP_INTERVAL_MS";
 
+    static final String METRICS_PATH = "/v1/metrics";
+
     private static final long INTERVAL_MILLIS_DEFAULT = 60_000;
     private static final long INTERVAL_MILLIS_MIN = 100;
     private static final long INTERVAL_MILLIS_MAX = 3_600_000;
 
-    /// Empty if no endpoint is set. An endpoint without a path gets the standard one, `/v1/metrics`.
+    /// Empty if no endpoint is set. [#ENDPOINT_VARIABLE] takes precedence over the [StandardEndpoint], and gets the
+    /// path `/v1/metrics` only if it has none.
     ///
-    /// @throws InvalidInputException if a variable has an invalid value
+    /// @throws InvalidInputException if one of our own variables has an invalid value
     public static Optional<OtlpSettings> from(Map<String, String> environment) {
         String endpoint = environment.getOrDefault(ENDPOINT_VARIABLE, "").strip();
-        if (endpoint.isEmpty()) {
-            return Optional.empty();
-        }
+        Optional<URI> url =
+                endpoint.isEmpty() ? new StandardEndpoint(environment).read() : Optional.of(parseEndpoint(endpoint));
         String interval = environment.getOrDefault(INTERVAL_VARIABLE, "").strip();
-        return Optional.of(new OtlpSettings(parseEndpoint(endpoint), parseInterval(interval)));
+        return url.map(found -> new OtlpSettings(found, parseInterval(interval)));
     }
 
     private static URI parseEndpoint(String value) {
+        URI uri = parseUrl(ENDPOINT_VARIABLE, value);
+        return uri.getPath().length() <= 1 ? uri.resolve(METRICS_PATH) : uri;
+    }
+
+    /// @throws InvalidInputException unless it is an HTTP or HTTPS URL without credentials
+    static URI parseUrl(String variable, String value) {
         URI uri;
         try {
             uri = new URI(value);
         } catch (URISyntaxException _) {
-            throw invalidEndpoint(value);
+            throw invalidUrl(variable, value);
         }
         if (uri.getUserInfo() != null) {
             throw new InvalidInputException(
-                    ENDPOINT_VARIABLE + " must not contain credentials; set OTEL_EXPORTER_OTLP_HEADERS instead");
+                    variable + " must not contain credentials; set OTEL_EXPORTER_OTLP_HEADERS instead");
         }
         if (uri.getHost() == null || !Set.of("http", "https").contains(String.valueOf(uri.getScheme()))) {
-            throw invalidEndpoint(value);
+            throw invalidUrl(variable, value);
         }
-        return uri.getPath().length() <= 1 ? uri.resolve("/v1/metrics") : uri;
+        return uri;
     }
 
-    private static InvalidInputException invalidEndpoint(String value) {
+    private static InvalidInputException invalidUrl(String variable, String value) {
         return new InvalidInputException("%s is '%s', but must be an HTTP or HTTPS URL, such as http://collector:4318"
-                .formatted(ENDPOINT_VARIABLE, value));
+                .formatted(variable, value));
     }
 
     private static Duration parseInterval(String value) {
