@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -86,7 +87,7 @@ class ExporterTest {
 
     @Test
     void showsCountsLagAndNodes() {
-        assertThat(get(gateway.exporter()).body())
+        assertThat(get(gateway.exporter()).body().replaceAll(",gateway=\"[^\"]+\"", ""))
                 .contains(
                         "memphis_station_produced_messages_total{account=\"$memphis\",partition=\"1\",station=\"or.ders\"}"
                                 + " 3.0\n")
@@ -97,7 +98,6 @@ class ExporterTest {
                 .contains("memphis_dls_added_total{node=\"1\"} 7.0\n")
                 .contains("memphis_dls_resent_total{node=\"1\"} 3.0\n")
                 .contains("memphis_dls_waiting{node=\"1\"} 1.0\n")
-                .contains("memphis_dls_dropped_total 0")
                 .contains("memphis_metadata_up 1.0\n")
                 .contains(
                         "memphis_http_request_seconds_bucket{api=\"rest\",path=\"/stations/{station}/produce/single\","
@@ -106,6 +106,26 @@ class ExporterTest {
                 .contains(
                         "memphis_rest_requests_total{code=\"200\",method=\"POST\",path=\"/stations/{station}/produce/single\"}"
                                 + " 3");
+    }
+
+    @Test
+    void theCountersThatAGatewayKeepsAreOtherSeriesOnAnotherGateway() throws IOException {
+        try (RunningGateway other = new RunningGateway()) {
+            assertThat(ownCounters(gateway))
+                    .anyMatch(series -> series.startsWith("memphis_dls_dropped_total"))
+                    .allMatch(series -> series.contains("gateway=\""))
+                    .doesNotContainAnyElementsOf(ownCounters(other));
+        }
+    }
+
+    private static List<String> ownCounters(RunningGateway scraped) {
+        return get(scraped.exporter())
+                .body()
+                .lines()
+                .filter(line -> line.matches("(?!#)\\w+_(total|seconds_count)[{ ].*"))
+                .filter(line -> !line.contains("node=") && !line.contains("partition="))
+                .map(line -> line.substring(0, line.lastIndexOf(' ')))
+                .toList();
     }
 
     @Test

@@ -398,7 +398,7 @@ class ManagementTest {
                 .isZero();
         // The registry of the metrics lets go of what nobody else holds.
         System.gc();
-        assertThat(get(gateway.exporter()).body()).containsPattern("\nmemphis_dls_dropped_total [1-9]");
+        assertThat(get(gateway.exporter()).body()).containsPattern("\nmemphis_dls_dropped_total\\S* [1-9]");
     }
 
     @Test

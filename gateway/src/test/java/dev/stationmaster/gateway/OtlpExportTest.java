@@ -53,13 +53,15 @@ class OtlpExportTest {
             receiver.stop(0);
         }
         assertThat(metrics.get("memphis_dls_added").getSum().getDataPoints(0).getAsDouble())
-                .isEqualTo(7);
+                .as("the node's 7 dead letters precede the start time of the series")
+                .isZero();
         assertThat(metrics.get("memphis_metadata_query")
                         .getHistogram()
                         .getDataPoints(0)
                         .getExplicitBoundsList())
                 .contains(0.001, 10.0);
-        assertThat(resource).containsEntry("service.instance.id", "gateway");
+        assertThat(resource.get("service.namespace")).isEqualTo("test");
+        assertThat(resource.get("service.instance.id")).matches("gateway-[0-9a-f]{8}");
     }
 
     private void remember(ExportMetricsServiceRequest request) {

@@ -191,7 +191,7 @@ public final class Gateway implements AutoCloseable {
                                 station -> metadata.producers().ofStation(station, ResendKind.PRODUCERS_MAX),
                                 Clock.systemUTC())));
         this.audit = new AuditTrail(metadata.audit(), clock);
-        this.own = new OwnMetrics(metrics);
+        this.own = config.supervisorSocket() == null ? OwnMetrics.oneOfSeveral(metrics) : new OwnMetrics(metrics);
         this.http = new HttpServer(TrustedProxies.of(config.trustedProxies()));
         this.sweeper = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("sweeper").factory());

@@ -1,14 +1,18 @@
 package dev.stationmaster.gateway.export;
 
 import dev.stationmaster.gateway.watch.ClusterReply;
+import dev.stationmaster.gateway.watch.PartitionNames;
 import dev.stationmaster.gateway.watch.Picture;
+import dev.stationmaster.gateway.watch.StationFigures;
 import dev.stationmaster.metadata.Release;
 import io.micrometer.core.instrument.Tags;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The database, the nodes and their Raft groups as metrics. Unknown values are omitted; only `memphis_node_up` and the
-/// other verdicts become 0, so that alerts fire.
+/// The database, the nodes and their Raft groups as metrics. Unknown values are omitted; `memphis_node_up` and the
+/// other
+/// verdicts are 0 when nodes are known to be down.
 final class ClusterMetrics {
     private final ClusterReading reading;
     private final SampledMeters out;
@@ -33,8 +37,11 @@ final class ClusterMetrics {
         }
         problems();
         Picture picture = reading.picture();
-        picture.cluster().ifPresent(cluster -> {
-            new HealthMetrics(cluster, out).collect();
+        reading.knownCluster().ifPresent(cluster -> {
+            new HealthMetrics(reading, cluster, out).collect();
+            cluster.nodeList().forEach(this::node);
+        });
+        picture.lastCluster().ifPresent(cluster -> {
             out.gauge(
                     "memphis_cluster_reading_age_seconds",
                     "Time since the last cluster state report from a broker",
@@ -51,8 +58,28 @@ final class ClusterMetrics {
                     "The gateway's version and the cluster's name",
                     Tags.of("version", Release.current().version(), "cluster", cluster.clusterName()),
                     1);
-            cluster.nodeList().forEach(this::node);
+            if (reading.hasCurrentStations()) {
+                partitions(cluster);
+            }
         });
+    }
+
+    private void partitions(ClusterReply cluster) {
+        List<StationFigures.OnPartition> listed = reading.currentStations().stream()
+                .flatMap(station -> station.partitions().stream())
+                .toList();
+        long unknown = listed.stream().filter(on -> on.stream() == null).count();
+        String help = "Partitions of stations and streams, by whether their leaders reported their figures";
+        out.gauge("memphis_partitions", help, Tags.of("state", "known"), listed.size() - unknown);
+        out.gauge("memphis_partitions", help, Tags.of("state", "unknown"), unknown);
+        PartitionNames placed = new PartitionNames(reading.picture().allWithInternal());
+        for (ClusterReply.Group group : cluster.groupList()) {
+            out.gauge(
+                    "memphis_raft_in_use",
+                    "Whether the Raft group holds a stream or the cluster's metadata",
+                    Tags.of("group", group.id()),
+                    placed.isUsed(group.id()) ? 1 : 0);
+        }
     }
 
     private void problems() {
@@ -81,8 +108,10 @@ final class ClusterMetrics {
         maybeGauge("memphis_node_cpu_percent", "CPU usage of the broker process", labels, node.cpuPercent());
         ClusterReply.DeadLetters letters = node.deadLetters();
         if (letters != null) {
-            out.counter("memphis_dls_added", "Dead letters recorded", labels, letters.added());
-            out.counter("memphis_dls_resent", "Dead letters resent", labels, letters.resent());
+            out.counter(
+                    "memphis_dls_added", "Dead letters recorded", labels, reading.sinceStart(node, letters.added()));
+            out.counter(
+                    "memphis_dls_resent", "Dead letters resent", labels, reading.sinceStart(node, letters.resent()));
             maybeGauge(
                     "memphis_dls_waiting",
                     "Dead letters waiting to be stored or copied to a dead-letter station",

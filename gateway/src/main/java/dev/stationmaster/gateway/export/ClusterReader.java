@@ -3,7 +3,6 @@ package dev.stationmaster.gateway.export;
 import dev.stationmaster.gateway.attention.AttentionList;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.Rights;
-import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.Watch;
 import java.time.Duration;
 import java.util.List;
@@ -42,11 +41,11 @@ final class ClusterReader {
         List<CompletableFuture<MonitorReading>> nodes = monitors.get().stream()
                 .map(monitor -> CompletableFuture.supplyAsync(() -> MonitorReading.read(monitor), THREADS))
                 .toList();
-        Picture picture = watch.look();
-        return new ClusterReading(
-                picture,
-                state.join(),
-                nodes.stream().map(CompletableFuture::join).toList(),
-                listed.flatMap(CompletableFuture::join));
+        watch.look();
+        DatabaseProbe.Reading probed = state.join();
+        List<MonitorReading> pages = nodes.stream().map(CompletableFuture::join).toList();
+        Optional<AttentionView> view = listed.flatMap(CompletableFuture::join);
+        // Taken last, because a picture would become outdated during those waits.
+        return new ClusterReading(watch.last(), probed, pages, view);
     }
 }

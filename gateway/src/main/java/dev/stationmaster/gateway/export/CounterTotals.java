@@ -5,34 +5,67 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Turns the counts of nodes and partition leaders into totals that never decrease while the gateway runs. A count
-/// starts at zero when a node restarts, a leader takes over or a consumer group is reset. Thread-safe.
+/// Adds up by how much the nodes' counts have grown while this gateway runs. A total starts at zero and never falls,
+/// whichever of its counts restart or disappear. Not thread-safe.
 final class CounterTotals {
     /// A series is absent during an election too, so it is kept well beyond that.
     private static final Duration RETENTION = Duration.ofMinutes(15);
 
+    /// When counts were read, on the monotonic and on the wall clock.
+    record ReadAt(long nanos, long millis) {}
+
     private record Series(String name, Tags labels) {}
 
-    private record Reading(long count, long total, long atNanos) {}
+    private static final class Total {
+        final Map<Tags, Long> counts = HashMap.newHashMap(1);
+        ReadAt readAt;
+        long value;
 
-    private final Map<Series, Reading> readings = new HashMap<>();
-
-    /// @param atNanos when `count` was read, on the monotonic clock; concurrent scrapes may report out of order
-    synchronized long total(String name, Tags labels, long count, long atNanos) {
-        return readings.merge(new Series(name, labels), new Reading(count, count, atNanos), CounterTotals::advance)
-                .total();
-    }
-
-    private static Reading advance(Reading previous, Reading next) {
-        if (next.atNanos() - previous.atNanos() < 0) {
-            return previous;
+        Total(ReadAt readAt) {
+            this.readAt = readAt;
         }
-        long increase = next.count() < previous.count() ? next.count() : next.count() - previous.count();
-        return new Reading(next.count(), previous.total() + increase, next.atNanos());
     }
 
-    /// Forgets the series of deleted consumer groups.
-    synchronized void expire(long nowNanos) {
-        readings.values().removeIf(reading -> nowNanos - reading.atNanos() > RETENTION.toNanos());
+    private final Map<Series, Total> totals = new HashMap<>();
+
+    /// A count that began before this time may have been exported already: by an earlier gateway, or in a total that
+    /// has expired.
+    private long horizonMillis;
+
+    CounterTotals(long startMillis) {
+        this.horizonMillis = startMillis;
+    }
+
+    /// @param source tells the counts of one total apart
+    /// @param readAt concurrent scrapes may report out of order
+    void report(String name, Tags labels, Tags source, Count count, ReadAt readAt) {
+        Total total = totals.computeIfAbsent(new Series(name, labels), _ -> new Total(readAt));
+        if (readAt.nanos() - total.readAt.nanos() < 0) {
+            return;
+        }
+        total.readAt = readAt;
+        Long previous = total.counts.put(source, count.value());
+        if (previous != null) {
+            total.value += count.value() < previous ? count.value() : count.value() - previous;
+        } else if (count.sinceMillis() > horizonMillis && count.sinceMillis() <= readAt.millis()) {
+            total.value += count.value();
+        }
+    }
+
+    /// 0 if nothing was reported.
+    long total(String name, Tags labels) {
+        Total total = totals.get(new Series(name, labels));
+        return total == null ? 0 : total.value;
+    }
+
+    /// Forgets the series of deleted stations and consumer groups.
+    void expire(long nowNanos) {
+        totals.values().removeIf(total -> {
+            boolean isExpired = nowNanos - total.readAt.nanos() > RETENTION.toNanos();
+            if (isExpired) {
+                horizonMillis = Math.max(horizonMillis, total.readAt.millis());
+            }
+            return isExpired;
+        });
     }
 }

@@ -33,6 +33,7 @@ final class EndpointMetrics {
             metrics.flatten(endpoint, "", json);
             if (endpoint.equals("connz")) {
                 metrics.sumConnections(json.path("connections"));
+                metrics.clientTraffic(reading.varz());
             }
         });
     }
@@ -58,7 +59,19 @@ final class EndpointMetrics {
     private void sumConnections(JsonNode connections) {
         String help = "Sum over the open connections that connz lists";
         CONNECTION_GAUGES.forEach(field -> out.gauge("connz_" + field, help, server, sum(connections, field)));
-        CONNECTION_COUNTERS.forEach(field -> out.counter("connz_" + field, help, server, sum(connections, field)));
+    }
+
+    /// The Memphis.dev exporter sums these over the open connections, so that its counters fall at each disconnect.
+    private void clientTraffic(JsonNode varz) {
+        for (String field : CONNECTION_COUNTERS) {
+            if (varz.path(field).isNumber()) {
+                out.counter(
+                        "connz_" + field,
+                        "Of all client connections since the node started",
+                        server,
+                        varz.path(field).asDouble());
+            }
+        }
     }
 
     private static double sum(JsonNode connections, String field) {

@@ -9,6 +9,7 @@ import dev.stationmaster.gateway.http.Route;
 import dev.stationmaster.gateway.http.Router;
 import dev.stationmaster.gateway.http.Site;
 import dev.stationmaster.gateway.http.Verdict;
+import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.gateway.watch.Watch;
 import dev.stationmaster.metadata.MetadataStores;
 import java.io.BufferedOutputStream;
@@ -37,6 +38,7 @@ public final class ExporterSite implements Site {
 
     private static final int BUFFER_BYTES = 64 * 1024;
 
+    private final OwnMetrics own;
     private final ClusterReader reader;
     private final MetricsCollector collector;
     private final Router router = new Router()
@@ -47,10 +49,21 @@ public final class ExporterSite implements Site {
     /// @param monitors `host:port` of every node's monitoring port
     public ExporterSite(
             Watch watch, MetadataStores metadata, Supplier<List<String>> monitors, OwnMetrics own, Clock clock) {
+        this.own = own;
         this.reader = new ClusterReader(
                 watch, new DatabaseProbe(metadata, own.databaseLatency(), clock, DATABASE_TIMEOUT), monitors);
-        this.collector = new MetricsCollector(own.registry(), own.settings());
-        own.registry().beforePush(() -> collector.updateMeters(reader.read()));
+        this.collector = new MetricsCollector(own.registry(), own.settings(), own.labels());
+        own.registry().beforePush(() -> collector.updateMeters(read()));
+    }
+
+    private ClusterReading read() {
+        ClusterReading reading = reader.read();
+        reading.picture()
+                .lastCluster()
+                .map(ClusterReply::clusterName)
+                .filter(name -> !name.isEmpty())
+                .ifPresent(own::onClusterName);
+        return reading;
     }
 
     /// Sets the list that `memphis_problems` counts.
@@ -80,7 +93,7 @@ public final class ExporterSite implements Site {
     }
 
     private Response metrics(Request request) throws IOException {
-        ClusterReading reading = reader.read();
+        ClusterReading reading = read();
         boolean gzip = ACCEPTS_GZIP
                 .matcher(request.head().headers().list("Accept-Encoding"))
                 .find();

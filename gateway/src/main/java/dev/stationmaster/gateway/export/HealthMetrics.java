@@ -10,10 +10,12 @@ import java.util.Objects;
 ///
 /// A verdict such as `memphis_node_up` is 1 only if it is known to hold. A measurement that is unknown is left out.
 final class HealthMetrics {
+    private final ClusterReading reading;
     private final ClusterReply cluster;
     private final SampledMeters out;
 
-    HealthMetrics(ClusterReply cluster, SampledMeters out) {
+    HealthMetrics(ClusterReading reading, ClusterReply cluster, SampledMeters out) {
+        this.reading = reading;
         this.cluster = cluster;
         this.out = out;
     }
@@ -39,7 +41,7 @@ final class HealthMetrics {
                     "memphis_node_memory_refused_messages",
                     "Messages rejected because the node was low on memory",
                     labels,
-                    node.memoryRefusals());
+                    reading.sinceStart(node, node.memoryRefusals()));
         }
         for (ClusterReply.Recreation recreation :
                 Objects.requireNonNullElse(node.recreations(), List.<ClusterReply.Recreation>of())) {
@@ -64,7 +66,7 @@ final class HealthMetrics {
                         labels,
                         health.certificate().expiryMillis() / 1000.0);
             }
-            health.replicas().forEach(replica -> repairs(labels(node.id(), "group", replica.group()), replica));
+            health.replicas().forEach(replica -> repairs(node, replica));
         }
     }
 
@@ -93,7 +95,8 @@ final class HealthMetrics {
                 refusing);
     }
 
-    private void repairs(Tags labels, NodeHealth.Replica replica) {
+    private void repairs(ClusterReply.Node node, NodeHealth.Replica replica) {
+        Tags labels = labels(node.id(), "group", replica.group());
         out.gauge(
                 "memphis_replica_damaged_records",
                 "Corrupt records not yet repaired",
@@ -103,17 +106,17 @@ final class HealthMetrics {
                 "memphis_replica_repaired_records",
                 "Records restored from another replica",
                 labels,
-                replica.repairedRecords());
+                reading.sinceStart(node, replica.repairedRecords()));
         out.counter(
                 "memphis_replica_lost_messages",
                 "Messages lost because they are corrupt on every replica; reported by each replica",
                 labels,
-                replica.lostMessages());
+                reading.sinceStart(node, replica.lostMessages()));
         out.counter(
                 "memphis_replica_snapshots_installed",
                 "Snapshots installed from another replica",
                 labels,
-                replica.snapshotsInstalled());
+                reading.sinceStart(node, replica.snapshotsInstalled()));
         out.gauge(
                 "memphis_replica_snapshot_received_bytes",
                 "Bytes received of the snapshot being installed",

@@ -1,7 +1,9 @@
 package dev.stationmaster.gateway.export;
 
 import dev.stationmaster.engine.metrics.registry.MetricsRegistry;
+import dev.stationmaster.gateway.watch.Sample;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Tags;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,17 +22,19 @@ final class MetricsCollector {
     private volatile int droppedReference;
     private boolean warned;
 
-    MetricsCollector(MetricsRegistry registry, MetricsSettings settings) {
+    /// @param gatewayLabels of the counters whose values differ between gateways
+    MetricsCollector(MetricsRegistry registry, MetricsSettings settings, Tags gatewayLabels) {
         this.registry = registry;
         this.settings = settings;
-        this.sampled = new SampledMeters(registry.meters(), settings.seriesMax());
+        this.sampled = new SampledMeters(registry, settings.seriesMax(), gatewayLabels);
         Gauge.builder("memphis_exporter_series_dropped", this::dropped)
                 .description("Series dropped because the series limit was reached")
                 .register(registry.meters());
     }
 
     synchronized void updateMeters(ClusterReading reading) {
-        droppedMeters = sampled.update(reading.picture().sample().atNanos(), out -> {
+        Sample sample = reading.picture().sample();
+        droppedMeters = sampled.update(new CounterTotals.ReadAt(sample.atNanos(), sample.atMillis()), out -> {
             new ClusterMetrics(reading, out).collect();
             new StationMetrics(reading, settings.perPartition(), out).collect();
         });

@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.export;
 
 import dev.stationmaster.engine.contract.CertificateExpiry;
 import dev.stationmaster.engine.metrics.registry.MetricsRegistry;
+import dev.stationmaster.engine.metrics.registry.OtlpIdentity;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -13,9 +14,11 @@ import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
@@ -36,19 +39,44 @@ public final class OwnMetrics implements AutoCloseable {
     }
 
     private final MetricsSettings settings;
+    private final boolean isSupervised;
+    private final String instance;
+    private final Tags labels;
     private final MetricsRegistry outputs;
     private final MeterRegistry registry;
     private final Map<Endpoint, Timer> histograms = new ConcurrentHashMap<>();
     private final Map<Kind, Series> series = new ConcurrentHashMap<>();
 
+    /// For the only gateway of a supervised cluster.
     public OwnMetrics(MetricsSettings settings) {
+        this(settings, true);
+    }
+
+    /// For a gateway without a supervisor. Its own counters get the label `gateway`, because scrapes of one address may
+    /// reach several gateways in turn.
+    public static OwnMetrics oneOfSeveral(MetricsSettings settings) {
+        return new OwnMetrics(settings, false);
+    }
+
+    private OwnMetrics(MetricsSettings settings, boolean isSupervised) {
+        // Random, because gateways share their configuration file, and machines may share a host name.
+        String unique = "gateway-"
+                + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
         this.settings = settings;
-        this.outputs = new MetricsRegistry(settings.otlp(), "gateway");
+        this.isSupervised = isSupervised;
+        this.instance = isSupervised ? "gateway" : unique;
+        this.labels = isSupervised ? Tags.empty() : Tags.of("gateway", unique);
+        this.outputs = new MetricsRegistry(settings.otlp(), new OtlpIdentity("", unique, isSupervised));
         this.registry = outputs.meters();
         new JvmMemoryMetrics().bindTo(registry);
-        new JvmThreadMetrics().bindTo(registry);
-        new ProcessorMetrics().bindTo(registry);
+        new JvmThreadMetrics(labels).bindTo(registry);
+        new ProcessorMetrics(labels).bindTo(registry);
         new UptimeMetrics().bindTo(registry);
+    }
+
+    /// A gateway learns the name from the nodes. Until then, it pushes under a random ID.
+    void onClusterName(String cluster) {
+        outputs.setIdentity(new OtlpIdentity(cluster, instance, isSupervised));
     }
 
     public void sessions(Supplier<Number> count) {
@@ -72,6 +100,7 @@ public final class OwnMetrics implements AutoCloseable {
     public <T> void droppedLetters(T counter, ToDoubleFunction<T> count) {
         FunctionCounter.builder("memphis_dls_dropped", counter, count)
                 .description("Dead letters dropped by users")
+                .tags(labels)
                 .register(registry);
     }
 
@@ -90,12 +119,13 @@ public final class OwnMetrics implements AutoCloseable {
         return Timer.builder("memphis_http_request")
                 .description("Time from receiving an HTTP request to the start of its response")
                 .tags("api", endpoint.api(), "path", endpoint.path(), "status", endpoint.statusClass() + "xx")
+                .tags(labels)
                 .serviceLevelObjectives(MetricsRegistry.latencyBuckets())
                 .register(registry);
     }
 
     private Series open(Kind kind) {
-        Tags tags = Tags.of("path", kind.path, "method", kind.method, "code", Integer.toString(kind.status));
+        Tags tags = labels.and("path", kind.path, "method", kind.method, "code", Integer.toString(kind.status));
         return new Series(
                 Timer.builder("memphis_rest_request")
                         .description("Duration of REST API requests")
@@ -110,12 +140,18 @@ public final class OwnMetrics implements AutoCloseable {
     Timer databaseLatency() {
         return Timer.builder("memphis_metadata_query")
                 .description("Duration of the query that checks the database")
+                .tags(labels)
                 .serviceLevelObjectives(MetricsRegistry.latencyBuckets())
                 .register(registry);
     }
 
     MetricsRegistry registry() {
         return outputs;
+    }
+
+    /// The labels of the counters that this gateway keeps.
+    Tags labels() {
+        return labels;
     }
 
     MetricsSettings settings() {

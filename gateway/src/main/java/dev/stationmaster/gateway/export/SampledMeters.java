@@ -1,63 +1,84 @@
 package dev.stationmaster.gateway.export;
 
+import dev.stationmaster.engine.metrics.registry.MetricsRegistry;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.DoubleBinaryOperator;
-import org.jspecify.annotations.Nullable;
+import java.util.function.ToDoubleFunction;
 
 /// Meters whose values are measured in other processes. Each [#update] reports all of them; a series that it omits is
 /// removed from the registry. Not thread-safe, but the registry may be read at any time.
+///
+/// Prometheus takes any fall of a counter for a restart at zero, and counts the whole new value as traffic. Therefore:
+/// - A [#counter] is scraped as the node reports it, so every gateway, also a restarted one, has the same value.
+/// - A [#summedCounter] would fall when one of its parts restarts, so it is scraped as the growth that this gateway has
+///   seen ([CounterTotals]).
+/// - OTLP sends a value with the time at which its meter was registered, so both are pushed as the growth since then.
 final class SampledMeters {
+    private enum Kind {
+        GAUGE,
+        COUNTER,
+        SUMMED_COUNTER
+    }
+
     private record Key(String name, Tags labels) {}
+
+    private record Registration(MeterRegistry registry, Meter meter) {}
 
     private static final class Series {
         final String help;
-        final boolean isCounter;
+        final Kind kind;
 
-        @Nullable
-        Meter meter;
+        /// The part of a counter's total that precedes its meter.
+        final long totalBefore;
 
+        final List<Registration> registrations = new ArrayList<>(1);
         long round;
         double next;
-        volatile double value;
+        volatile double scraped;
+        volatile double pushed;
 
-        Series(String help, boolean isCounter) {
+        Series(String help, Kind kind, long totalBefore) {
             this.help = help;
-            this.isCounter = isCounter;
+            this.kind = kind;
+            this.totalBefore = totalBefore;
         }
     }
 
-    private final MeterRegistry registry;
+    private final MetricsRegistry registry;
     private final int seriesMax;
-    private final CounterTotals totals = new CounterTotals();
+    private final Tags gatewayLabels;
+    private final CounterTotals totals = new CounterTotals(System.currentTimeMillis());
     private final Map<Key, Series> series = new HashMap<>();
     private long round;
-    private long atNanos;
+    private CounterTotals.ReadAt readAt = new CounterTotals.ReadAt(0, 0);
     private int reported;
     private int dropped;
 
-    SampledMeters(MeterRegistry registry, int seriesMax) {
+    /// @param gatewayLabels of the counters whose values differ between gateways
+    SampledMeters(MetricsRegistry registry, int seriesMax, Tags gatewayLabels) {
         this.registry = registry;
         this.seriesMax = seriesMax;
+        this.gatewayLabels = gatewayLabels;
     }
 
-    /// @param atNanos when the values were measured, on the monotonic clock
     /// @param collector reports the series, the most important first: those beyond the limit are dropped
     /// @return the number of dropped series
-    int update(long atNanos, Consumer<SampledMeters> collector) {
-        this.atNanos = atNanos;
+    int update(CounterTotals.ReadAt readAt, Consumer<SampledMeters> collector) {
+        this.readAt = readAt;
         round++;
         reported = 0;
         dropped = 0;
         collector.accept(this);
-        totals.expire(atNanos);
         Iterator<Map.Entry<Key, Series>> entries = series.entrySet().iterator();
         while (entries.hasNext()) {
             Map.Entry<Key, Series> entry = entries.next();
@@ -66,65 +87,79 @@ final class SampledMeters {
                 publish(entry.getKey(), one);
             } else {
                 entries.remove();
-                if (one.meter != null) {
-                    registry.remove(one.meter);
-                }
+                one.registrations.forEach(old -> old.registry().remove(old.meter()));
             }
         }
+        totals.expire(readAt.nanos());
         return dropped;
     }
 
     private void publish(Key key, Series one) {
-        one.value = one.next;
-        if (one.meter != null) {
+        long total = one.kind == Kind.GAUGE ? 0 : totals.total(key.name(), key.labels());
+        one.scraped = one.kind == Kind.SUMMED_COUNTER ? (double) total : one.next;
+        one.pushed = (double) (total - one.totalBefore);
+        if (one.registrations.isEmpty()) {
+            register(key, one);
+        }
+    }
+
+    private void register(Key key, Series one) {
+        if (one.kind == Kind.GAUGE) {
+            Gauge gauge = Gauge.builder(key.name(), one, self -> self.scraped)
+                    .description(one.help)
+                    .tags(key.labels())
+                    .register(registry.meters());
+            one.registrations.add(new Registration(registry.meters(), gauge));
             return;
         }
-        one.meter = one.isCounter
-                ? FunctionCounter.builder(key.name(), one, self -> self.value)
-                        .description(one.help)
-                        .tags(key.labels())
-                        .register(registry)
-                : Gauge.builder(key.name(), one, self -> self.value)
-                        .description(one.help)
-                        .tags(key.labels())
-                        .register(registry);
+        Key scraped = one.kind == Kind.COUNTER
+                ? key
+                : new Key(key.name(), key.labels().and(gatewayLabels));
+        registerCounter(registry.scrapedMeters(), scraped, one, self -> self.scraped);
+        registry.pushedMeters().ifPresent(pushed -> registerCounter(pushed, key, one, self -> self.pushed));
+    }
+
+    private static void registerCounter(MeterRegistry output, Key key, Series one, ToDoubleFunction<Series> value) {
+        FunctionCounter counter = FunctionCounter.builder(key.name(), one, value)
+                .description(one.help)
+                .tags(key.labels())
+                .register(output);
+        one.registrations.add(new Registration(output, counter));
     }
 
     /// Values that are reported for the same series are added up.
     void gauge(String name, String help, Tags labels, Number value) {
-        report(new Key(name, labels), help, false, value.doubleValue(), Double::sum);
+        tryReport(new Key(name, labels), help, Kind.GAUGE, value.doubleValue(), Double::sum);
     }
 
     /// Of the values that are reported for the same series, the highest is kept.
     void maxGauge(String name, String help, Tags labels, Number value) {
-        report(new Key(name, labels), help, false, value.doubleValue(), Math::max);
+        tryReport(new Key(name, labels), help, Kind.GAUGE, value.doubleValue(), Math::max);
     }
 
-    /// The exported value does not decrease when `count` restarts at zero.
-    ///
     /// @param name without `_total`
-    void counter(String name, String help, Tags labels, long count) {
-        counter(name, help, labels, labels, count);
+    void counter(String name, String help, Tags labels, Count count) {
+        if (tryReport(new Key(name, labels), help, Kind.COUNTER, (double) count.value(), Math::max)) {
+            totals.report(name, labels, Tags.empty(), count, readAt);
+        }
     }
 
     /// A counter that is the sum of several counts, which restart independently.
     ///
     /// @param source identifies this count
-    void counter(String name, String help, Tags labels, Tags source, long count) {
-        Key key = new Key(name, labels);
-        if (isOverLimit(key)) {
-            dropped++;
-        } else {
-            report(key, help, true, (double) totals.total(name, source, count, atNanos), Double::sum);
+    void summedCounter(String name, String help, Tags labels, Tags source, Count count) {
+        if (tryReport(new Key(name, labels), help, Kind.SUMMED_COUNTER, 0, Double::sum)) {
+            totals.report(name, labels, source, count, readAt);
         }
     }
 
-    private void report(Key key, String help, boolean isCounter, double value, DoubleBinaryOperator merge) {
+    /// @return false if the series is beyond the limit
+    private boolean tryReport(Key key, String help, Kind kind, double value, DoubleBinaryOperator merge) {
         if (isOverLimit(key)) {
             dropped++;
-            return;
+            return false;
         }
-        Series one = series.computeIfAbsent(key, _ -> new Series(help, isCounter));
+        Series one = series.computeIfAbsent(key, _ -> new Series(help, kind, totals.total(key.name(), key.labels())));
         if (one.round == round) {
             one.next = merge.applyAsDouble(one.next, value);
         } else {
@@ -132,6 +167,7 @@ final class SampledMeters {
             one.next = value;
             reported++;
         }
+        return true;
     }
 
     private boolean isOverLimit(Key key) {

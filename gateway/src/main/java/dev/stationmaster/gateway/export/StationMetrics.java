@@ -63,7 +63,7 @@ final class StationMetrics {
             GroupStats.Stream stream = on.stream();
             if (stream != null) {
                 Tags partition = withPartition(stationLabels, on.partition().partition());
-                stream(perPartition ? partition : stationLabels, partition, stream);
+                stream(perPartition ? partition : stationLabels, partition, stream, createdMillis(station));
             }
         }
         for (GroupFigures group : station.groups()) {
@@ -94,12 +94,12 @@ final class StationMetrics {
             for (GroupFigures.OnPartition on : group.partitions()) {
                 GroupStats.Ledger ledger = on.consumer().ledger();
                 if (ledger != null) {
-                    out.counter(
+                    out.summedCounter(
                             "memphis_cg_removed_unread_messages",
                             "Messages removed before the group acknowledged them",
                             labels,
                             withPartition(labels, on.partition()),
-                            ledger.removed().count(cause));
+                            new Count(ledger.removed().count(cause), ledger.sinceTs()));
                 }
             }
         }
@@ -109,15 +109,19 @@ final class StationMetrics {
         return labels.and("partition", Integer.toString(partition));
     }
 
-    private void stream(Tags labels, Tags partition, GroupStats.Stream stream) {
+    private static long createdMillis(StationFigures station) {
+        return station.facts().createdInstant().toEpochMilli();
+    }
+
+    private void stream(Tags labels, Tags partition, GroupStats.Stream stream, long createdMillis) {
         out.gauge("memphis_station_messages", "Messages currently stored", labels, stream.messages());
         out.gauge("memphis_station_bytes", "Bytes currently stored", labels, stream.bytes());
-        out.counter(
+        counter(
                 "memphis_station_produced_messages",
                 "Messages produced to the partition",
                 labels,
                 partition,
-                stream.lastSeq());
+                new Count(stream.lastSeq(), createdMillis));
     }
 
     private void lag(Tags labels, GroupStats.Consumer consumer) {
@@ -150,17 +154,29 @@ final class StationMetrics {
                 status.isLookAheadFull() ? 1 : 0);
     }
 
+    /// The ledger is replicated, so its acks outlast leader changes and moves. The other counts are the leader's own.
     private void deliveries(Tags labels, Tags partition, GroupStats.Consumer consumer) {
-        out.counter(
+        GroupStats.Ledger ledger = consumer.ledger();
+        long since = ledger != null && ledger.sinceCreation() ? ledger.sinceTs() : 0;
+        counter(
                 "memphis_station_delivered_messages",
                 "Messages delivered, including redeliveries",
                 labels,
                 partition,
-                consumer.delivered());
-        out.counter("memphis_cg_acked", "Messages acknowledged", labels, partition, consumer.acked());
+                new Count(consumer.delivered(), since));
+        long acked = ledger == null ? consumer.acked() : ledger.acknowledged();
+        counter("memphis_cg_acked", "Messages acknowledged", labels, partition, new Count(acked, since));
         Long redeliveries = consumer.redeliveries();
         if (redeliveries != null) {
-            out.counter("memphis_cg_redelivered", "Redeliveries", labels, partition, redeliveries);
+            counter("memphis_cg_redelivered", "Redeliveries", labels, partition, new Count(redeliveries, since));
+        }
+    }
+
+    private void counter(String name, String help, Tags labels, Tags partition, Count count) {
+        if (perPartition) {
+            out.counter(name, help, labels, count);
+        } else {
+            out.summedCounter(name, help, labels, partition, count);
         }
     }
 }

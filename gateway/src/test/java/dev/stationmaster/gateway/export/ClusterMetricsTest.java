@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.watch.ClusterReply;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,19 @@ class ClusterMetricsTest {
     }
 
     @Test
+    void anOutdatedReportIsOmittedWhileAMonitoringPortResponds() {
+        assertThat(page(Duration.ofMinutes(1), monitor("a", false), monitor("b", true)))
+                .contains("memphis_up{monitor=\"b\"} 1.0")
+                .noneMatch(line -> line.matches("memphis_(node|raft|replica)_.*"));
+        assertThat(page(Duration.ofMinutes(1), monitor("a", false), monitor("b", false)))
+                .contains("memphis_node_up{node=\"1\"} 0.0");
+    }
+
+    private static MonitorReading monitor(String address, boolean isUp) {
+        return new MonitorReading(address, isUp, "", Map.of());
+    }
+
+    @Test
     void onlyReplicasThatAreInSyncMakeAQuorum() {
         assertThat(page(CURRENT))
                 .contains(
@@ -90,12 +104,12 @@ class ClusterMetricsTest {
                 .noneMatch(line -> line.matches("memphis_replica_damaged_records.*node=\"1\".*"));
     }
 
-    private static List<String> page(Duration age) {
+    private static List<String> page(Duration age, MonitorReading... monitors) {
         return new ExporterPage(MetricsSettings.DEFAULT)
                 .scrape(new ClusterReading(
                         ExporterPage.picture(REPLY, age, List.of()),
                         new DatabaseProbe.Reading(true, Optional.empty()),
-                        List.of(),
+                        List.of(monitors),
                         Optional.empty()));
     }
 }

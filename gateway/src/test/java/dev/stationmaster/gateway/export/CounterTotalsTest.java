@@ -6,37 +6,48 @@ import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+/// Times are in seconds. The gateway starts at 100.
 class CounterTotalsTest {
-    private final CounterTotals totals = new CounterTotals();
+    private final CounterTotals totals = new CounterTotals(100_000);
 
-    private long read(String group, long count, long second) {
+    private long read(String group, long count, long since, long second) {
         long nanos = Duration.ofSeconds(second).toNanos();
-        long total = totals.total("acks", Tags.of("group", group), count, nanos);
+        Tags labels = Tags.of("group", group);
+        totals.report(
+                "acks",
+                labels,
+                Tags.empty(),
+                new Count(count, since * 1000),
+                new CounterTotals.ReadAt(nanos, second * 1000));
         totals.expire(nanos);
-        return total;
+        return totals.total("acks", labels);
     }
 
     @Test
-    void aTotalContinuesWhenTheLeaderStartsAtZero() {
-        assertThat(read("a", 40, 1)).isEqualTo(40);
-        assertThat(read("b", 7, 1)).isEqualTo(7);
-        assertThat(read("a", 0, 2)).isEqualTo(40);
-        assertThat(read("a", 5, 3)).isEqualTo(45);
-        assertThat(read("a", 2, 60)).isEqualTo(47);
-        assertThat(read("b", 7, 60)).isEqualTo(7);
+    void aTotalStartsAtZeroAndContinuesWhenItsCountRestarts() {
+        assertThat(read("a", 40, 50, 101)).isZero();
+        assertThat(read("a", 43, 50, 102)).isEqualTo(3);
+        assertThat(read("a", 5, 50, 103)).isEqualTo(8);
+    }
+
+    @Test
+    void aCountIsTakenWholeOnlyIfItIsKnownToHaveBegunAfterTheGateway() {
+        assertThat(read("new", 40, 105, 110)).isEqualTo(40);
+        assertThat(read("unknown", 40, 0, 110)).isZero();
+        assertThat(read("wrong clock", 40, 9_000, 110)).isZero();
     }
 
     @Test
     void aLateScrapeIsNotMistakenForARestart() {
-        read("a", 40, 2);
-        assertThat(read("a", 30, 1)).isEqualTo(40);
-        assertThat(read("a", 41, 3)).isEqualTo(41);
+        read("a", 40, 101, 103);
+        assertThat(read("a", 30, 101, 102)).isEqualTo(40);
+        assertThat(read("a", 41, 101, 104)).isEqualTo(41);
     }
 
     @Test
-    void aDeletedGroupIsForgotten() {
-        read("a", 40, 1);
-        read("b", 1, 3_600);
-        assertThat(read("a", 3, 3_601)).isEqualTo(3);
+    void aTotalThatWasForgottenRestartsAtZero() {
+        read("a", 40, 101, 102);
+        read("b", 1, 101, 3_600);
+        assertThat(read("a", 30, 101, 3_601)).isZero();
     }
 }

@@ -9,6 +9,7 @@ import dev.stationmaster.gateway.watch.GroupStats;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.Sample;
 import dev.stationmaster.gateway.watch.StationFigures;
+import io.micrometer.core.instrument.Tags;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,7 +28,11 @@ final class ExporterPage {
     private final MetricsCollector collector;
 
     ExporterPage(MetricsSettings settings) {
-        collector = new MetricsCollector(new MetricsRegistry(Optional.empty(), "test"), settings);
+        this(settings, Tags.empty());
+    }
+
+    ExporterPage(MetricsSettings settings, Tags gatewayLabels) {
+        collector = new MetricsCollector(new MetricsRegistry(Optional.empty(), "test"), settings, gatewayLabels);
     }
 
     /// The samples, without comments.
@@ -41,6 +46,15 @@ final class ExporterPage {
         return out.toString(StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> !line.startsWith("#"))
+                .toList();
+    }
+
+    /// The values of the lines that contain all parts.
+    static List<Double> values(List<String> lines, String name, String... parts) {
+        return lines.stream()
+                .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))
+                .filter(line -> List.of(parts).stream().allMatch(line::contains))
+                .map(line -> Double.valueOf(line.substring(line.lastIndexOf(' '))))
                 .toList();
     }
 
@@ -84,8 +98,13 @@ final class ExporterPage {
             consumers.add(
                     new GroupFigures.OnPartition(number, stream.consumerList().getFirst(), null, null, null));
         }
-        StationsReply.Station facts =
-                Json.mapper().readValue("{\"name\":\"" + name + "\",\"partitions\":[]}", StationsReply.Station.class);
+        String placed = Json.mapper()
+                .writeValueAsString(partitions.stream()
+                        .map(StationFigures.OnPartition::partition)
+                        .toList());
+        StationsReply.Station facts = Json.mapper().readValue("""
+                {"name":"%s","createdAt":"2020-01-01T00:00:00Z","partitions":%s}
+                """.formatted(name, placed), StationsReply.Station.class);
         return new StationFigures(facts, partitions, List.of(new GroupFigures("g", consumers)), null, null, null, null);
     }
 }

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.export;
 
 import static dev.stationmaster.gateway.export.ExporterPage.station;
+import static dev.stationmaster.gateway.export.ExporterPage.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -39,9 +40,9 @@ class MetricsCollectorTest {
                 memphis_b{node="N"} 2
                 """.replace("N", Integer.toString(node));
         String varz = """
-                {"server_id":"NAME","server_name":"NAME","jetstream":{"config":{"max_storage":900}}}
+                {"server_id":"NAME","server_name":"NAME","in_msgs":90,"jetstream":{"config":{"max_storage":900}}}
                 """.replace("NAME", "memphis-" + (node - 1));
-        String connz = "{\"connections\":[{\"in_msgs\":3},{\"in_msgs\":4}]}";
+        String connz = "{\"connections\":[{\"in_msgs\":3,\"subscriptions\":3},{\"subscriptions\":4}]}";
         return new MonitorReading(
                 "m" + node,
                 true,
@@ -61,18 +62,10 @@ class MetricsCollectorTest {
                 Optional.empty());
     }
 
-    /// The values of the lines that contain all parts.
-    private static List<Double> values(List<String> lines, String name, String... parts) {
-        return lines.stream()
-                .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))
-                .filter(line -> List.of(parts).stream().allMatch(line::contains))
-                .map(line -> Double.valueOf(line.substring(line.lastIndexOf(' '))))
-                .toList();
-    }
-
     @Test
     void messagesRemovedUnreadAreCountedByCauseOnlyWhereALedgerExists() {
         String name = "memphis_cg_removed_unread_messages_total";
+        page.scrape(reading(station("orders", "{\"removed\":{}}", 1, 1)));
         List<String> lines =
                 page.scrape(reading(station("orders", "{\"removed\":{\"age\":30}}", 1, 1), station("old", 1)));
 
@@ -131,7 +124,7 @@ class MetricsCollectorTest {
     @Test
     void connectionsAreSummedAndTheSamplesOfAllNodesAreGroupedByMetric() {
         assertThat(page.scrape(reading()))
-                .contains("memphis_connz_in_msgs{server_id=\"memphis-1\"} 7")
+                .contains("memphis_connz_subscriptions{server_id=\"memphis-1\"} 7")
                 .containsSequence("memphis_a{node=\"1\"} 1", "memphis_a{node=\"2\"} 1", "memphis_b{node=\"1\"} 2");
         assertThat(NodePages.merge(List.of(monitor(1).metrics(), "", monitor(2).metrics())))
                 .containsOnlyOnce("# HELP memphis_a")
@@ -139,24 +132,30 @@ class MetricsCollectorTest {
     }
 
     @Test
-    void theSeriesOfADeletedStationDisappearAndItsCountersDoNotFallWhenItIsCreatedAgain() {
-        page.scrape(reading(station("orders", 10)));
-        assertThat(page.scrape(reading())).noneMatch(line -> line.contains("orders"));
-        List<String> again = page.scrape(reading(station("orders", 3)));
-        assertThat(values(again, "memphis_station_messages")).containsExactly(3.0);
-        assertThat(values(again, "memphis_station_produced_messages_total")).containsExactly(13.0);
+    void theTrafficOfClosedConnectionsStaysInTheCounters() {
+        assertThat(values(page.scrape(reading()), "memphis_connz_in_msgs")).containsExactly(90.0, 90.0);
     }
 
     @Test
-    void partitionsCanBeSummedAndRestartTheirCountsIndependently() {
+    void partitionsCanBeSummed() {
         ExporterPage summed =
                 new ExporterPage(MetricsSettings.from(Map.of(MetricsSettings.SUM_PARTITIONS_VARIABLE, "true")));
         List<String> lines = summed.scrape(reading(station("orders", 11, 21)));
         assertThat(lines).noneMatch(line -> line.contains("partition=") || line.contains("orders$"));
         assertThat(values(lines, "memphis_cg_lag_messages")).containsExactly(2.0);
-        assertThat(values(lines, "memphis_cg_acked_total")).containsExactly(30.0);
-        assertThat(values(summed.scrape(reading(station("orders", 3, 21))), "memphis_cg_acked_total"))
-                .containsExactly(32.0);
+    }
+
+    @Test
+    void emptyRaftGroupsAndPartitionsWithoutFiguresAreToldApart() {
+        assertThat(page.scrape(reading()))
+                .contains("memphis_raft_in_use{group=\"r3-1\"} 0.0", "memphis_partitions{state=\"unknown\"} 0.0");
+        StationFigures silent =
+                StationFigures.unmeasured(station("silent", 1, 1).facts());
+        assertThat(page.scrape(reading(station("orders", 1), silent)))
+                .contains(
+                        "memphis_raft_in_use{group=\"r3-1\"} 1.0",
+                        "memphis_partitions{state=\"known\"} 1.0",
+                        "memphis_partitions{state=\"unknown\"} 2.0");
     }
 
     @Test

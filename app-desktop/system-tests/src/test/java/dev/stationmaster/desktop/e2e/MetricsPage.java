@@ -78,9 +78,9 @@ final class MetricsPage {
 
             Each node's monitoring port (8222) serves JSON as nats-server does. The gateway exports the
             numeric fields of `/varz`, `/connz`, `/subsz` and `/routez` as `memphis_ENDPOINT_FIELD`, with the label `server_id`
-            and the meaning they have in nats-server. A text field is exported as the constant 1 with a `value` label. The traffic,
-            pending bytes and subscriptions of `connz` are sums over the open connections that it lists. A cluster of several
-            nodes has additional fields.
+            and the meaning they have in nats-server. A text field is exported as the constant 1 with a `value` label. The pending
+            bytes and subscriptions of `connz` are sums over the open connections that it lists; its traffic includes closed ones.
+            A cluster of several nodes has additional fields.
 
             | endpoint | type | fields |
             | --- | --- | --- |
