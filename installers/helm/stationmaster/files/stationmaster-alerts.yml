@@ -18,6 +18,7 @@ groups:
         for: 1m
         labels:
           severity: critical
+          kind: database
         annotations:
           summary: The database of {{ $labels.instance }} is down
           description: >-
@@ -29,6 +30,7 @@ groups:
         for: 30s
         labels:
           severity: critical
+          kind: node-down
         annotations:
           summary: All nodes of {{ $labels.instance }} are down
           description: No message can be produced or consumed. Run `stationmaster status` and see the nodes' logs.
@@ -38,11 +40,25 @@ groups:
         for: 1m
         labels:
           severity: warning
+          kind: node-down
         annotations:
           summary: Node {{ $labels.node }} is down
           description: >-
             Its single-replica stations are unavailable. See its log, then run
             `stationmaster node start {{ $labels.node }}`.
+
+      - alert: StationmasterStateUnknown
+        expr: |
+          memphis_metadata_up
+          unless on (job, instance) memphis_node_up
+          unless on (job, instance) max by (job, instance) (memphis_up) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The gateway {{ $labels.instance }} gets no report from the nodes
+          description: >-
+            The alerts about nodes, quorums and stations cannot fire. Run `stationmaster status` and see the gateway's log.
 
       - alert: StationmasterCertificateExpiring
         expr: |
@@ -63,6 +79,7 @@ groups:
         for: 30s
         labels:
           severity: critical
+          kind: quorum-lost
         annotations:
           summary: Raft group {{ $labels.group }} has no quorum
           description: It accepts no writes until a majority of its replicas is in sync. Start the nodes that are down.
@@ -92,6 +109,7 @@ groups:
         expr: max by (job, instance, group) (increase(memphis_replica_lost_messages_total[1h])) > 0
         labels:
           severity: critical
+          kind: lost-messages
         annotations:
           summary: Raft group {{ $labels.group }} lost messages
           description: They are corrupt on every replica. The nodes' logs list their sequences. Check the disks.
@@ -100,17 +118,18 @@ groups:
         expr: time() - memphis_node_streams_recreated_timestamp_seconds < 3600
         labels:
           severity: critical
+          kind: recreated-streams
         annotations:
           summary: Stations of Raft group {{ $labels.group }} restarted empty on node {{ $labels.node }}
           description: Their only replica was lost with a disk. The node's log names them. Restore them from a backup.
 
   - name: stationmaster-messages
     rules:
-      # The kinds that are left out have rules of their own.
+      # Covers every kind, except while an alert with the same label `kind` fires.
       - alert: StationmasterProblem
         expr: |
-          memphis_problems{severity!="info",
-            kind!~"database|node-down|node-degraded|quorum-lost|lost-messages|recreated-streams|removed-unread|dead-letters|lagging-group"} > 0
+          sum without (severity) (memphis_problems{severity!="info"}) > 0
+          unless on (job, instance, kind) ALERTS{alertstate="firing", alertname!="StationmasterProblem"}
         for: 5m
         labels:
           severity: warning
@@ -126,6 +145,7 @@ groups:
         for: 10m
         labels:
           severity: warning
+          kind: lagging-group
         annotations:
           summary: The lag of consumer group {{ $labels.consumer_group }} on station {{ $labels.station }} is growing
           description: It is {{ $value | humanize }} messages behind. Add members, or check why they are slow.
@@ -134,6 +154,7 @@ groups:
         expr: increase(memphis_cg_removed_unread_messages_total{cause=~"age|size|ttl|lost"}[15m]) > 0
         labels:
           severity: critical
+          kind: removed-unread
         annotations:
           summary: Messages on station {{ $labels.station }} were removed before consumer group {{ $labels.consumer_group }} read them
           description: The cause is "{{ $labels.cause }}". See the group's ledger; start or add consumers, or raise the retention.
@@ -142,9 +163,21 @@ groups:
         expr: memphis_dls_messages - min_over_time(memphis_dls_messages[5m]) > 0
         labels:
           severity: warning
+          kind: dead-letters
         annotations:
           summary: Station {{ $labels.station }} has {{ $value }} new dead letters
           description: Open the station's dead letters in the console to fix, resend or drop them.
+
+      - alert: StationmasterDeadLettersWaiting
+        expr: memphis_dls_waiting > 0 unless on (job, instance) memphis_metadata_up == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Node {{ $labels.node }} has {{ $value }} dead letters waiting
+          description: >-
+            They are not yet stored in the database, or not yet copied to their dead-letter station. Run
+            `stationmaster doctor` and see the node's log.
 
   - name: stationmaster-capacity
     rules:

@@ -130,10 +130,16 @@ tests:
           - labels: '{alertname="StationmasterCertificateExpiring"}'
             value: 1
 
-  - name: a problem without a rule of its own is reported after five minutes
+  - name: a problem is reported after five minutes unless an alert of its own fires
     interval: 1m
     input_series:
       - series: memphis_problems{kind="dropped-messages", severity="warning"}
+        values: 1+0x10
+      - series: memphis_problems{kind="dropped-messages", severity="critical"}
+        values: 1+0x10
+      - series: memphis_metadata_up
+        values: 0+0x10
+      - series: memphis_node_up{node="1"}
         values: 1+0x10
       - series: memphis_problems{kind="single-replica", severity="info"}
         values: 1+0x10
@@ -144,6 +150,42 @@ tests:
         eval_time: 6m
         exp_samples:
           - labels: '{alertname="StationmasterProblem", kind="dropped-messages"}'
+            value: 1
+          - labels: '{alertname="StationmasterDatabaseDown", kind="database"}'
+            value: 1
+
+  - name: dead letters are reported if they stay waiting
+    interval: 1m
+    input_series:
+      - series: memphis_dls_waiting{node="1"}
+        values: 1+0x10
+      - series: memphis_dls_waiting{node="2"}
+        values: 9 9 9 0 9 9 9
+    promql_expr_test:
+      - expr: count by (alertname, node) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - labels: '{alertname="StationmasterDeadLettersWaiting", node="1"}'
+            value: 1
+
+  - name: a gateway without a report is reported unless all nodes are down
+    interval: 1m
+    input_series:
+      - series: memphis_metadata_up{instance="blind"}
+        values: 1+0x5
+      - series: memphis_up{instance="blind"}
+        values: 1+0x5
+      - series: memphis_metadata_up{instance="down"}
+        values: 1+0x5
+      - series: memphis_up{instance="down"}
+        values: 0+0x5
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - labels: '{alertname="StationmasterStateUnknown", instance="blind"}'
+            value: 1
+          - labels: '{alertname="StationmasterAllNodesDown", instance="down"}'
             value: 1
 
   - name: streams that restarted empty are reported for an hour

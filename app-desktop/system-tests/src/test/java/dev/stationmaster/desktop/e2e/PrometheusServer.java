@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import tools.jackson.databind.JsonNode;
 
 /// A Prometheus process on loopback.
-final class PrometheusServer implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+public final class PrometheusServer implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final Process process;
     private final String address = "127.0.0.1:" + TestPorts.next();
@@ -38,7 +40,7 @@ final class PrometheusServer implements AutoCloseable {
                 .start();
     }
 
-    static void assumeInstalled() {
+    public static void assumeInstalled() {
         assumeTrue(
                 isInstalled("prometheus") && isInstalled("promtool"),
                 "the alert rules: no prometheus and promtool on the PATH (Debian: apt-get install prometheus)");
@@ -52,17 +54,37 @@ final class PrometheusServer implements AutoCloseable {
         }
     }
 
-    void awaitFirstScrape() {
-        Awaitility.await("a successful scrape")
+    /// Fails unless `promtool` succeeds.
+    public static void promtool(String... arguments) {
+        Product.Result result = Product.run(
+                TIMEOUT,
+                Stream.concat(Stream.of("promtool"), Stream.of(arguments)).toList());
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+    }
+
+    /// Long enough for a restart and several scrapes on a busy machine.
+    static ConditionFactory await() {
+        return Awaitility.await()
                 .atMost(TIMEOUT)
-                .pollInterval(Duration.ofSeconds(1))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(2))
+                .pollInSameThread();
+    }
+
+    void awaitFirstScrape() {
+        await().alias("a successful scrape")
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(values("up")).containsExactly(1.0));
     }
 
     /// The values of an instant query, without those that are NaN.
     List<Double> values(String expression) {
-        return query(expression)
+        return valuesAt(expression, "");
+    }
+
+    /// @param time in seconds since 1970; `""` for now
+    List<Double> valuesAt(String expression, String time) {
+        return query(expression, time)
                 .valueStream()
                 .map(series -> Double.valueOf(series.at("/value/1").asString().replace("Inf", "Infinity")))
                 .filter(value -> !value.isNaN())
@@ -70,15 +92,15 @@ final class PrometheusServer implements AutoCloseable {
     }
 
     Set<String> firingAlerts() {
-        return query("ALERTS{alertstate=\"firing\"}")
+        return query("ALERTS{alertstate=\"firing\"}", "")
                 .valueStream()
                 .map(series -> series.at("/metric/alertname").asString())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private JsonNode query(String expression) {
-        String url =
-                "http://" + address + "/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8);
+    private JsonNode query(String expression, String time) {
+        String url = "http://" + address + "/api/v1/query?time=" + time + "&query="
+                + URLEncoder.encode(expression, StandardCharsets.UTF_8);
         return Product.JSON.readTree(RestClient.get(url)).at("/data/result");
     }
 
