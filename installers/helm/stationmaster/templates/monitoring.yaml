@@ -12,6 +12,8 @@ spec:
     matchLabels: {{- $selector | nindent 6 }}
   endpoints:
     - port: metrics
+      # Grafana's default rate window of one minute assumes it.
+      interval: 15s
       {{- if .Values.tls.clients }}
       scheme: https
       tlsConfig:

@@ -83,7 +83,7 @@ class HelmChartTest {
         String[] arguments = {"template", "--set", "existingSecret=a,tls.existingSecret=b,metrics.serviceMonitor=true"};
 
         assertThat(helm(arguments).out())
-                .contains("kind: ServiceMonitor", "alert: StationmasterNodeDown")
+                .contains("kind: ServiceMonitor", "interval: 15s", "alert: StationmasterNodeDown")
                 .doesNotContain("kind: Secret")
                 .isEqualTo(helm(arguments).out());
     }

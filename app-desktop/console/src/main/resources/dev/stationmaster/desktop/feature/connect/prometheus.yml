@@ -2,6 +2,7 @@ rule_files:
   - stationmaster-alerts.yml
 scrape_configs:
   - job_name: stationmaster
+    scrape_interval: 15s
 «    scheme: https
     tls_config:
       ca_file: "${ca}"
