@@ -57,6 +57,7 @@ export const PARTS = [
     tools: ["chromium", "faketime", "iproute", "prometheus"],
     needsRoot: true,
   },
+  { name: "monitoring", classes: ["GrafanaQueriesTest", "OtlpIdentitiesTest", "ProblemAlertsTest"], tools: ["prometheus"] },
   { name: "hosts", classes: ["HostOperationsTest", "LocalLoginTest"], tools: ["iproute"], needsRoot: true },
   { name: "kubernetes", classes: ["HelmChartTest", "KubernetesTest"], tools: ["iproute", "kubernetes"], needsRoot: true },
   { name: "scaling", classes: ["ScalingUnderLoadTest", "FiveNodeTest", "CrashRoundsTest", "ConsumerRoundsTest", "KeyOrderWorkersTest", "LifecycleTest"], tools: ["cc"] },

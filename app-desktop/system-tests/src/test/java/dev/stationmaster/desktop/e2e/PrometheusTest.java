@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.e2e;
 
+import static dev.stationmaster.desktop.e2e.PrometheusServer.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -17,8 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 
-/// A real Prometheus scrapes a three-node cluster with the configuration, alert rules and dashboard that the console
+/// A real Prometheus scrapes a three-node cluster with the configuration and alert rules that the console
 /// offers. Only the intervals and the rules' `for` durations are shortened.
 @LongRunOnly
 @NeedsPosix
@@ -58,8 +57,13 @@ class PrometheusTest {
         Files.writeString(
                 directory.resolve(MonitoringFile.ALERT_RULES.fileName()),
                 MonitoringFile.ALERT_RULES.read().replaceAll("for: \\d+[sm]", "for: 6s"));
+        assertThat(scrapeConfiguration())
+                .as("the interval that Grafana assumes")
+                .contains("scrape_interval: 15s");
         prometheus = new PrometheusServer(
-                directory, "global:\n  scrape_interval: 5s\n  evaluation_interval: 1s\n" + scrapeConfiguration());
+                directory,
+                "global:\n  evaluation_interval: 1s\n"
+                        + scrapeConfiguration().replace("interval: 15s", "interval: 5s"));
         prometheus.awaitFirstScrape();
     }
 
@@ -103,34 +107,6 @@ class PrometheusTest {
     }
 
     @Test
-    void everyDashboardQueryReturnsData() {
-        JsonNode dashboard = Product.JSON.readTree(MonitoringFile.DASHBOARD.read());
-        List<String> panels = dashboard.findValuesAsString("expr");
-        // The selector of label_values(SELECTOR, LABEL), restricted to series that have the label.
-        List<String> variables = dashboard.findValuesAsString("definition").stream()
-                .map(query -> query.replaceFirst("label_values\\((.*), (\\w+)\\)", "count_values(\"v\", $1) by ($2)"))
-                .toList();
-        assertThat(panels).hasSizeGreaterThan(30);
-        assertThat(variables).isNotEmpty();
-        Set<String> withoutData = new HashSet<>(panels);
-        withoutData.addAll(variables);
-        await().untilAsserted(() -> {
-            run("produce", "orders", "hello");
-            run("consume", "orders", "--group", "billing", "--count", "1", "--wait=60");
-            RestClient.get(cluster.rest() + "/monitoring/status");
-            withoutData.removeIf(query -> !prometheus.values(interpolate(query)).isEmpty());
-            assertThat(withoutData).isEmpty();
-        });
-    }
-
-    private String interpolate(String query) {
-        return query.replace("$__rate_interval", "1m")
-                .replace("$job", "stationmaster")
-                .replace("$instance", "127.0.0.1:" + RunningCluster.port(cluster.exporter()))
-                .replace("$station", ".*");
-    }
-
-    @Test
     void promtoolAcceptsThePageExceptForFixedNames() throws IOException {
         run("produce", "orders", "hello");
         run("consume", "orders", "--group", "billing", "--count", "1", "--wait=60");
@@ -149,12 +125,8 @@ class PrometheusTest {
         Path rules =
                 Product.root().resolve("app-desktop/console/src/main/resources/monitoring/stationmaster-alerts.yml");
         Path tests = Product.root().resolve("app-desktop/system-tests/src/test/resources/monitoring/alerts-test.yml");
-        for (List<String> command : List.of(
-                List.of("promtool", "check", "rules", "--lint-fatal", rules.toString()),
-                List.of("promtool", "test", "rules", tests.toString()))) {
-            Product.Result result = Product.run(TIMEOUT, command);
-            assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        }
+        PrometheusServer.promtool("check", "rules", "--lint-fatal", rules.toString());
+        PrometheusServer.promtool("test", "rules", tests.toString());
     }
 
     @Test
@@ -162,7 +134,8 @@ class PrometheusTest {
         cluster.killNode(3);
         awaitAlerts("StationmasterNodeDown", "StationmasterQuorumAtRisk");
         cluster.killNode(2);
-        awaitAlerts("StationmasterNodeDown", "StationmasterQuorumLost");
+        // The last node is degraded, which is a problem without an alert of its own.
+        awaitAlerts("StationmasterNodeDown", "StationmasterQuorumLost", "StationmasterProblem");
         assertThat(RestClient.get(cluster.exporter())).contains("memphis_varz_connections{server_id=\"memphis-0\"}");
         cluster.killNode(1);
         awaitAlerts("StationmasterAllNodesDown");
@@ -221,14 +194,6 @@ class PrometheusTest {
             assertThat(prometheus.values("memphis_metadata_up")).containsExactly(1.0);
             assertThat(prometheus.firingAlerts()).isEmpty();
         });
-    }
-
-    private static ConditionFactory await() {
-        return Awaitility.await()
-                .atMost(TIMEOUT)
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(2))
-                .pollInSameThread();
     }
 
     private void run(String... arguments) {
