@@ -32,7 +32,8 @@ import javafx.scene.Scene;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 
-/// Opens the screens of the console of release 0.4.0 or later; `ReleasedClientsTest` runs it on that release's class path.
+/// Opens the screens of the console of release 0.4.0 or later; `ReleasedClientsTest` runs it on that release's class
+/// path.
 /// The arguments are the URL of the management API, a scratch directory, and a line `ADDRESS | TEXT` for each screen that
 /// 0.4.0 lacks. Exits with 1 if a request fails, a thread throws, or a screen does not show its data.
 final class ConsoleTour {

@@ -22,8 +22,6 @@ public final class TemporaryCluster implements AutoCloseable {
             "STATIONMASTER_TOKEN",
             "STATIONMASTER_POSTGRES",
             "STATIONMASTER_OTLP_ENDPOINT",
-            "OTEL_EXPORTER_OTLP_ENDPOINT",
-            "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT",
             "ROOT_PASSWORD",
             "JWT_SECRET",
             "REFRESH_JWT_SECRET");

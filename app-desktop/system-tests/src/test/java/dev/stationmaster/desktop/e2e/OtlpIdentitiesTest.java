@@ -69,7 +69,7 @@ class OtlpIdentitiesTest {
 
     private Map<String, String> variables(String attributes) {
         return Map.of(
-                "OTEL_EXPORTER_OTLP_ENDPOINT",
+                "STATIONMASTER_OTLP_ENDPOINT",
                 "http://127.0.0.1:" + receiver.getAddress().getPort() + "/otlp",
                 "OTEL_RESOURCE_ATTRIBUTES",
                 attributes,

@@ -13,50 +13,50 @@ public record OtlpSettings(URI endpoint, Duration interval) {
     public static final String ENDPOINT_VARIABLE = "STATIONMASTER_OTLP_ENDPOINT";
     public static final String INTERVAL_VARIABLE = "STATIONMASTER_OTLP_INTERVAL_MS";
 
-    static final String METRICS_PATH = "/v1/metrics";
-
     private static final long INTERVAL_MILLIS_DEFAULT = 60_000;
     private static final long INTERVAL_MILLIS_MIN = 100;
     private static final long INTERVAL_MILLIS_MAX = 3_600_000;
 
-    /// Empty if no endpoint is set. [#ENDPOINT_VARIABLE] takes precedence over the [StandardEndpoint], and gets the
-    /// path `/v1/metrics` only if it has none.
+    /// Empty if no endpoint is set. A base address, whose path is empty or ends in `/` or `/otlp`, gets
+    /// `/v1/metrics`. Any other path is used as given.
     ///
-    /// @throws InvalidInputException if one of our own variables has an invalid value
+    /// @throws InvalidInputException if a variable has an invalid value
     public static Optional<OtlpSettings> from(Map<String, String> environment) {
         String endpoint = environment.getOrDefault(ENDPOINT_VARIABLE, "").strip();
-        Optional<URI> url =
-                endpoint.isEmpty() ? new StandardEndpoint(environment).read() : Optional.of(parseEndpoint(endpoint));
+        if (endpoint.isEmpty()) {
+            return Optional.empty();
+        }
         String interval = environment.getOrDefault(INTERVAL_VARIABLE, "").strip();
-        return url.map(found -> new OtlpSettings(found, parseInterval(interval)));
+        return Optional.of(new OtlpSettings(parseEndpoint(endpoint), parseInterval(interval)));
     }
 
     private static URI parseEndpoint(String value) {
-        URI uri = parseUrl(ENDPOINT_VARIABLE, value);
-        return uri.getPath().length() <= 1 ? uri.resolve(METRICS_PATH) : uri;
-    }
-
-    /// @throws InvalidInputException unless it is an HTTP or HTTPS URL without credentials
-    static URI parseUrl(String variable, String value) {
         URI uri;
         try {
             uri = new URI(value);
         } catch (URISyntaxException _) {
-            throw invalidUrl(variable, value);
+            throw invalidEndpoint(value);
         }
         if (uri.getUserInfo() != null) {
             throw new InvalidInputException(
-                    variable + " must not contain credentials; set OTEL_EXPORTER_OTLP_HEADERS instead");
+                    ENDPOINT_VARIABLE + " must not contain credentials; set OTEL_EXPORTER_OTLP_HEADERS instead");
         }
         if (uri.getHost() == null || !Set.of("http", "https").contains(String.valueOf(uri.getScheme()))) {
-            throw invalidUrl(variable, value);
+            throw invalidEndpoint(value);
         }
-        return uri;
+        String path = uri.getRawPath().replaceFirst("/$", "");
+        boolean isBase = path.isEmpty()
+                || path.endsWith("/otlp")
+                || (uri.getRawPath().endsWith("/") && !path.endsWith("/metrics"));
+        String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
+        return isBase
+                ? URI.create(uri.getScheme() + "://" + uri.getRawAuthority() + path + "/v1/metrics" + query)
+                : uri;
     }
 
-    private static InvalidInputException invalidUrl(String variable, String value) {
+    private static InvalidInputException invalidEndpoint(String value) {
         return new InvalidInputException("%s is '%s', but must be an HTTP or HTTPS URL, such as http://collector:4318"
-                .formatted(variable, value));
+                .formatted(ENDPOINT_VARIABLE, value));
     }
 
     private static Duration parseInterval(String value) {

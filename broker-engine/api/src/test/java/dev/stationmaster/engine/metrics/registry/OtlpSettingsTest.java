@@ -7,8 +7,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +24,7 @@ class OtlpSettingsTest {
     }
 
     @Test
-    void addsTheStandardPathOnlyIfThereIsNone() {
+    void addsTheStandardPathIfThereIsNone() {
         assertThat(parse("http://127.0.0.1:4318", ""))
                 .contains(new OtlpSettings(URI.create("http://127.0.0.1:4318/v1/metrics"), Duration.ofMinutes(1)));
         assertThat(parse("https://127.0.0.1/otlp/v1/metrics", "500"))
@@ -35,27 +33,13 @@ class OtlpSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            BASE=http://127.0.0.1:4318                                        | http://127.0.0.1:4318/v1/metrics
-            BASE=http://127.0.0.1/otlp                                        | http://127.0.0.1/otlp/v1/metrics
-            BASE=http://[::1]/a%20b/?tenant=1                                 | http://[::1]/a%20b/v1/metrics?tenant=1
-            BASE=http://127.0.0.1/a METRICS=http://127.0.0.1/b                | http://127.0.0.1/b
-            METRICS=http://127.0.0.1/b STATIONMASTER_OTLP_ENDPOINT=http://127.0.0.1/c | http://127.0.0.1/c
-            BASE=http://127.0.0.1 OTEL_METRICS_EXPORTER=console,otlp          | http://127.0.0.1/v1/metrics
-            BASE=http://127.0.0.1 OTEL_METRICS_EXPORTER=none                  |
-            BASE=http://127.0.0.1 OTEL_SDK_DISABLED=true                      |
-            BASE=http://127.0.0.1 OTEL_EXPORTER_OTLP_PROTOCOL=grpc            |
-            BASE=http://127.0.0.1 OTEL_EXPORTER_OTLP_METRICS_PROTOCOL=grpc    |
-            BASE=localhost:4317                                               |
+            http://127.0.0.1/api/v1/otlp  | http://127.0.0.1/api/v1/otlp/v1/metrics
+            http://[::1]/a%20b/?tenant=1  | http://[::1]/a%20b/v1/metrics?tenant=1
+            http://127.0.0.1/ingest       | http://127.0.0.1/ingest
+            http://127.0.0.1/v1/metrics/  | http://127.0.0.1/v1/metrics/
             """)
-    void theStandardVariablesFollowTheSpecificationAndNeverPreventTheStart(String variables, URI expected) {
-        Map<String, String> environment = Stream.of(variables
-                        .replace("BASE=", "OTEL_EXPORTER_OTLP_ENDPOINT=")
-                        .replace("METRICS=", "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT=")
-                        .split(" ", -1))
-                .map(variable -> variable.split("=", 2))
-                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-
-        assertThat(OtlpSettings.from(environment).map(OtlpSettings::endpoint)).isEqualTo(Optional.ofNullable(expected));
+    void extendsOnlyABaseAddress(String endpoint, URI expected) {
+        assertThat(parse(endpoint, "").map(OtlpSettings::endpoint)).contains(expected);
     }
 
     @Test
