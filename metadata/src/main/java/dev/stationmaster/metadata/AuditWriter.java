@@ -6,12 +6,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes rows of the audit log. While the metadata is away they wait here, up to a bound; what can not be written goes
-/// to the program's log. Thread-safe.
+/// Writes rows of the audit log. While the database is unavailable or cannot be written, they wait here, up to a
+/// bound. A row that it refuses goes to the program's log. Thread-safe.
 public final class AuditWriter implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AuditWriter.class);
     private static final int WAITING_MAX = 10_000;
     private static final long REST_MILLIS = 250;
+    private static final long REST_MILLIS_MAX = 2_000;
     private static final long CLOSE_MILLIS = 1_000;
 
     private final AuditStore store;
@@ -41,10 +42,11 @@ public final class AuditWriter implements AutoCloseable {
                 return;
             }
         }
-        if (!tryWrite(entries)) {
-            log.warn("The database is unavailable; audit log entries are queued and will be retried");
+        int done = tryWrite(entries);
+        if (done < entries.size()) {
+            log.warn("The database cannot be written; audit log entries are queued and will be retried");
             synchronized (waiting) {
-                delay(entries);
+                delay(entries.subList(done, entries.size()));
             }
         }
     }
@@ -63,21 +65,22 @@ public final class AuditWriter implements AutoCloseable {
 
     /// Ends when nothing waits any more.
     private void writeLate() {
+        long restMillis = REST_MILLIS;
         while (true) {
             List<AuditEntry> late;
             synchronized (waiting) {
                 try {
-                    waiting.wait(REST_MILLIS);
+                    waiting.wait(isClosed ? 1 : restMillis);
                 } catch (InterruptedException _) {
                     return;
                 }
                 late = List.copyOf(waiting);
             }
-            boolean isWritten = tryWrite(late);
+            int done = tryWrite(late);
+            boolean isWritten = done == late.size();
+            restMillis = isWritten ? REST_MILLIS : Math.min(2 * restMillis, REST_MILLIS_MAX);
             synchronized (waiting) {
-                if (isWritten) {
-                    waiting.subList(0, late.size()).clear();
-                }
+                waiting.subList(0, done).clear();
                 if ((isClosed && !isWritten) || waiting.isEmpty()) {
                     giveUp(waiting);
                     waiting.clear();
@@ -87,19 +90,28 @@ public final class AuditWriter implements AutoCloseable {
         }
     }
 
-    /// @return false when the same may be tried again
-    private boolean tryWrite(List<AuditEntry> entries) {
+    /// Writes the entries together, or one by one if the database refuses one of them.
+    ///
+    /// @return how many of the first entries are written or given up; the others may be tried again
+    private int tryWrite(List<AuditEntry> entries) {
         try {
             store.addAll(entries);
-            return true;
+            return entries.size();
         } catch (MetadataException e) {
-            if (e.kind() == MetadataException.Kind.UNAVAILABLE) {
-                return false;
+            if (e.isTemporary()) {
+                return 0;
             }
-            log.error("Failed to write to the audit log", e);
-            giveUp(entries);
-            return true;
+            if (entries.size() == 1) {
+                log.error("Failed to write to the audit log", e);
+                giveUp(entries);
+                return 1;
+            }
         }
+        int done = 0;
+        while (done < entries.size() && tryWrite(List.of(entries.get(done))) == 1) {
+            done++;
+        }
+        return done;
     }
 
     private static void giveUp(List<AuditEntry> entries) {

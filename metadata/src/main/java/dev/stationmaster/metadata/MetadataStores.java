@@ -3,6 +3,7 @@ package dev.stationmaster.metadata;
 import dev.stationmaster.metadata.memory.MemoryStores;
 import dev.stationmaster.metadata.postgres.PostgresStores;
 import dev.stationmaster.metadata.postgres.migration.Migrations;
+import java.util.List;
 import java.util.Optional;
 
 /// All stores of the metadata. Thread-safe. Every call may block on the database, so never call it on an event loop or
@@ -39,6 +40,22 @@ public interface MetadataStores extends AutoCloseable {
     /// Whether the database answers and has the schema that this version needs.
     MetadataStatus status();
 
+    /// As [#status()], and whether the database refuses this process's statements. It writes nothing,
+    /// and returns a failure instead of throwing it.
+    default DatabaseHealth health() {
+        return new DatabaseHealth(status(), Optional.empty());
+    }
+
+    /// Why the database has refused statements of this process, for as long as that lasts. Never blocks.
+    default Optional<DatabaseFault> observedFault() {
+        return Optional.empty();
+    }
+
+    /// What should be changed about a database that works.
+    default List<DatabaseFault> warnings() {
+        return List.of();
+    }
+
     /// A value that is cheap to read and differs after any write by any process; empty if the store cannot tell. It may
     /// also differ without one. Read it before the data that it stands for. After it has found the database
     /// unavailable, other calls fail without waiting for as long as it is repeated and fails.
@@ -69,6 +86,8 @@ public interface MetadataStores extends AutoCloseable {
 
     /// Brings the database to the schema of this version. The supervisor does this, or else each gateway and each new
     /// node; all others only look at [#status()]. Does nothing where nothing is missing.
+    ///
+    /// @throws MetadataException also if the database is new and its encoding is not UTF-8
     static void migrate(MetadataConfig config) {
         Migrations.run(config);
     }

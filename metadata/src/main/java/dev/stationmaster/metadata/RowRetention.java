@@ -2,6 +2,8 @@ package dev.stationmaster.metadata;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.function.IntSupplier;
 
 /// How long rows that only look back are kept.
 ///
@@ -47,13 +49,40 @@ public record RowRetention(
     /// Removes what is older.
     ///
     /// @return how many rows were removed
+    /// @throws MetadataException the first failure, after the other tables were swept too
     public int sweep(MetadataStores stores, Instant now) {
-        return stores.deadLetters().removeBefore(now.minus(deadLetters))
-                + stores.deadLetters().removeDroppedBefore(now.minus(undos))
-                + stores.producers().removeInactiveBefore(now.minus(inactiveClients))
-                + stores.consumers().removeInactiveBefore(now.minus(inactiveClients))
-                + stores.audit().removeBefore(now.minus(audit))
-                + stores.jobs().removeEndedBefore(now.minus(endedJobs))
-                + stores.undos().removeBefore(now.minus(undos));
+        return runAll(List.of(() -> sweepDeadLetters(stores, now), () -> sweepOtherRows(stores, now)));
+    }
+
+    /// The part of [#sweep] that removes expired dead letters.
+    public int sweepDeadLetters(MetadataStores stores, Instant now) {
+        return stores.deadLetters().removeBefore(now.minus(deadLetters));
+    }
+
+    /// The rest of [#sweep].
+    public int sweepOtherRows(MetadataStores stores, Instant now) {
+        return runAll(List.of(
+                () -> stores.deadLetters().removeDroppedBefore(now.minus(undos)),
+                () -> stores.producers().removeInactiveBefore(now.minus(inactiveClients)),
+                () -> stores.consumers().removeInactiveBefore(now.minus(inactiveClients)),
+                () -> stores.audit().removeBefore(now.minus(audit)),
+                () -> stores.jobs().removeEndedBefore(now.minus(endedJobs)),
+                () -> stores.undos().removeBefore(now.minus(undos))));
+    }
+
+    private static int runAll(List<IntSupplier> deletions) {
+        int removed = 0;
+        MetadataException first = null;
+        for (IntSupplier deletion : deletions) {
+            try {
+                removed += deletion.getAsInt();
+            } catch (MetadataException failure) {
+                first = first == null ? failure : first;
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
+        return removed;
     }
 }

@@ -9,9 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 
 /// One real PostgreSQL for all tests of this JVM, migrated and stopped at the end.
@@ -56,6 +59,35 @@ public final class TestDatabase {
         execute(shared, "create database " + name);
         String server = shared.jdbcUrl().substring(0, shared.jdbcUrl().lastIndexOf('/') + 1);
         return new MetadataConfig(server + name, shared.user(), shared.password());
+    }
+
+    /// A new database whose owner is no superuser, as on a managed server.
+    public static MetadataConfig createForOrdinaryUser(String encoding) {
+        MetadataConfig shared = connection();
+        String name = "owner_" + UUID.randomUUID().toString().replace("-", "");
+        execute(shared, "create role " + name + " login password 'secret'");
+        execute(shared, "create database %s owner %s template template0 encoding '%s'".formatted(name, name, encoding));
+        return new MetadataConfig(shared.jdbcUrl().replaceFirst("[^/]+$", name), name, "secret");
+    }
+
+    public static MetadataConfig asSuperuser(MetadataConfig database) {
+        return new MetadataConfig(
+                database.jdbcUrl(), connection().user(), connection().password());
+    }
+
+    /// The first value of each row.
+    public static List<String> column(MetadataConfig config, String query) {
+        try (Connection connection = DriverManager.getConnection(config.jdbcUrl(), config.user(), config.password());
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            List<String> values = new ArrayList<>();
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
+            return values;
+        } catch (SQLException cause) {
+            throw new IllegalStateException(cause);
+        }
     }
 
     public static void execute(MetadataConfig config, String sql) {

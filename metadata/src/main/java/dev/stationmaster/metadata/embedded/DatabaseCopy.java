@@ -2,6 +2,7 @@ package dev.stationmaster.metadata.embedded;
 
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
 import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.postgres.connection.DatabaseEncoding;
 import dev.stationmaster.metadata.postgres.connection.DatabaseErrors;
 import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
 import java.io.IOException;
@@ -45,6 +46,7 @@ public final class DatabaseCopy {
                             "SM-DATABASE-NOT-EMPTY", "it already has other data, in the table " + table.getKey());
                 }
             }
+            DatabaseEncoding.of(to).requireUtf8();
             return !tables.isEmpty();
         }
     }

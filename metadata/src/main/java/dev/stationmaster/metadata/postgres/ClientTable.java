@@ -43,7 +43,7 @@ abstract class ClientTable<T> implements ClientRows<T> {
     public List<T> ofStation(String station, int limit) {
         return database.call(handle ->
                 list(handle.createQuery("select * from " + table + " where station = :station" + ORDER + "limit :limit")
-                        .bind("station", station)
+                        .bind("station", StorableText.argument(station))
                         .bind("limit", limit)));
     }
 
@@ -64,9 +64,9 @@ abstract class ClientTable<T> implements ClientRows<T> {
     public int remove(String station, String name, String connectionId) {
         return database.call(handle -> handle.createUpdate("delete from " + table
                         + " where station = :station and name = :name and connection_id = :connection")
-                .bind("station", station)
-                .bind("name", name)
-                .bind("connection", connectionId)
+                .bind("station", StorableText.argument(station))
+                .bind("name", StorableText.argument(name))
+                .bind("connection", StorableText.argument(connectionId))
                 .execute());
     }
 
@@ -75,7 +75,8 @@ abstract class ClientTable<T> implements ClientRows<T> {
         return database.call(handle -> deactivate(
                 handle,
                 "connection_id = :connection and node = :node",
-                update -> update.bind("connection", connectionId).bind("node", node)));
+                update -> update.bind("connection", StorableText.argument(connectionId))
+                        .bind("node", node)));
     }
 
     @Override
@@ -83,7 +84,7 @@ abstract class ClientTable<T> implements ClientRows<T> {
         return database.call(handle -> handle.createUpdate("update " + table
                         + " set is_active = true, node = :node, updated_at = now() where connection_id = :connection")
                 .bind("node", node)
-                .bind("connection", connectionId)
+                .bind("connection", StorableText.argument(connectionId))
                 .execute());
     }
 
@@ -93,7 +94,7 @@ abstract class ClientTable<T> implements ClientRows<T> {
                 handle -> handle.createUpdate("update " + table + " set is_active = true, updated_at = now()"
                                 + " where not is_active and node = :node and connection_id = any(:connections)")
                         .bind("node", node)
-                        .bindArray("connections", String.class, connectionIds)
+                        .bind("connections", StorableText.array(connectionIds))
                         .execute());
     }
 
@@ -105,7 +106,7 @@ abstract class ClientTable<T> implements ClientRows<T> {
     @Override
     public int removeStation(String station) {
         return database.call(handle -> handle.createUpdate("delete from " + table + " where station = :station")
-                .bind("station", station)
+                .bind("station", StorableText.argument(station))
                 .execute());
     }
 
@@ -115,12 +116,12 @@ abstract class ClientTable<T> implements ClientRows<T> {
 
     static <S extends SqlStatement<S>> S bind(S statement, Client client) {
         return statement
-                .bind("station", client.station())
-                .bind("name", client.name())
+                .bind("station", StorableText.argument(client.station()))
+                .bind("name", StorableText.argument(client.name()))
                 .bind("type", client.type().name().toLowerCase(Locale.ROOT))
-                .bind("connection", client.connectionId())
-                .bind("app", client.appId())
-                .bind("sdk", client.sdk())
+                .bind("connection", StorableText.argument(client.connectionId()))
+                .bind("app", StorableText.argument(client.appId()))
+                .bind("sdk", StorableText.argument(client.sdk()))
                 .bind("requestVersion", client.requestVersion())
                 .bind("node", client.node())
                 .bind("active", client.active())

@@ -3,11 +3,13 @@ package dev.stationmaster.metadata.postgres;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
+import dev.stationmaster.metadata.DatabaseFault;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataException.Kind;
 import dev.stationmaster.metadata.postgres.connection.DatabaseErrors;
 import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
+import dev.stationmaster.metadata.postgres.connection.ReadOnlyDefault;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,6 +27,7 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
 import org.jdbi.v3.core.argument.Argument;
+import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
 import org.jdbi.v3.postgres.PostgresPlugin;
 import org.jspecify.annotations.Nullable;
 
@@ -55,12 +58,28 @@ final class Database implements AutoCloseable {
     /// Longer than the pause between polls. Without further polls, calls try the database again after it.
     private static final Duration POLL_FAILURE_LIFETIME = Duration.ofSeconds(2);
 
+    /// Each attempt ends one outdated session, and a pooler can hold many.
+    private static final int OUTDATED_SESSIONS_MAX = 25;
+
+    /// While the server is read-only, the pool connects again this often, in case its address now leads to a primary.
+    private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(5);
+
+    /// Work on a connection without Jdbi.
+    interface Inspection<T> {
+        T apply(Connection connection) throws SQLException;
+    }
+
+    /// The transaction's session was ended before any work was done.
+    private static final class OutdatedSessionException extends RuntimeException {}
+
     private record PollFailure(MetadataException cause, long atNanos) {}
 
     private final HikariDataSource pool;
     private final String where;
     private final Runnable beforeCall;
+    private final FaultTracker faults = new FaultTracker(this::readCatalog, System::nanoTime);
     private @Nullable Jdbi jdbi;
+    private volatile long reconnectedNanos = System.nanoTime() - RECONNECT_INTERVAL.toNanos();
     private volatile @Nullable PollFailure pollFailure;
     private volatile boolean isPolling;
 
@@ -119,14 +138,48 @@ final class Database implements AutoCloseable {
     }
 
     <T> T call(Function<Handle, T> work) {
+        return transact(work.getClass(), work);
+    }
+
+    /// @param operation identifies the caller's code for the [FaultTracker]
+    private <T> T transact(Object operation, Function<Handle, T> work) {
         admit();
-        try {
-            return jdbi().inTransaction(handle -> {
-                handle.execute("set local idle_in_transaction_session_timeout = '" + SILENT_SECONDS_MAX + "s'");
-                return work.apply(handle);
-            });
-        } catch (JdbiException cause) {
-            throw translated(cause);
+        for (int ended = 0; ; ended++) {
+            boolean mayEndSession = ended < OUTDATED_SESSIONS_MAX;
+            try {
+                T result = jdbi().inTransaction(handle -> {
+                    begin(handle.getConnection(), mayEndSession);
+                    return work.apply(handle);
+                });
+                faults.onSuccess(operation);
+                return result;
+            } catch (OutdatedSessionException _) {
+                pool.getHikariPoolMXBean().softEvictConnections();
+            } catch (JdbiException cause) {
+                throw translated(operation, cause);
+            }
+        }
+    }
+
+    /// Runs no query in the transaction that it leaves open, so that the caller can still set the isolation level.
+    private static void begin(Connection connection, boolean mayEndSession) {
+        String limit = "set local idle_in_transaction_session_timeout = '" + SILENT_SECONDS_MAX + "s'";
+        try (Statement statement = connection.createStatement()) {
+            boolean isReadOnly;
+            statement.execute("show transaction_read_only; " + limit);
+            try (ResultSet row = statement.getResultSet()) {
+                isReadOnly = row.next() && row.getString(1).equals("on");
+            }
+            if (isReadOnly && mayEndSession) {
+                if (ReadOnlyDefault.of(connection).isOutdated()) {
+                    ReadOnlyDefault.endSession(connection);
+                    throw new OutdatedSessionException();
+                }
+                connection.rollback();
+                statement.execute(limit);
+            }
+        } catch (SQLException cause) {
+            throw new UnableToExecuteStatementException(cause, null);
         }
     }
 
@@ -134,9 +187,11 @@ final class Database implements AutoCloseable {
     <T> T read(Function<Handle, T> query) {
         admit();
         try {
-            return jdbi().withHandle(query::apply);
+            T result = jdbi().withHandle(query::apply);
+            faults.onSuccess(query.getClass());
+            return result;
         } catch (JdbiException cause) {
-            throw translated(cause);
+            throw translated(query.getClass(), cause);
         }
     }
 
@@ -173,28 +228,56 @@ final class Database implements AutoCloseable {
     }
 
     private Optional<String> queryScalar(String sql) {
-        try (Connection connection = borrow()) {
-            try (Statement statement = connection.createStatement();
-                    ResultSet rows = statement.executeQuery(sql)) {
-                return rows.next() ? Optional.ofNullable(rows.getString(1)) : Optional.empty();
-            } catch (SQLException cause) {
-                throw translated(cause);
-            }
+        try (Connection connection = connect();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(sql)) {
+            faults.onSuccess(sql);
+            return rows.next() ? Optional.ofNullable(rows.getString(1)) : Optional.empty();
+        } catch (SQLException cause) {
+            throw translated(sql, cause);
+        }
+    }
+
+    private Connection connect() {
+        try {
+            return borrow();
         } catch (SQLException cause) {
             throw unavailable(where, cause);
         }
     }
 
     void run(Consumer<Handle> work) {
-        call(handle -> {
+        transact(work.getClass(), handle -> {
             work.accept(handle);
             return true;
         });
     }
 
-    /// PostgreSQL's text has no NUL; clients' words may.
-    static String storable(String text) {
-        return text.replace('\0', '\ufffd');
+    FaultTracker faults() {
+        return faults;
+    }
+
+    /// Reads the server's catalog. Its failures are not tracked, because the tracker uses it.
+    <T> T inspect(Inspection<T> inspection) {
+        admit();
+        try (Connection connection = connect()) {
+            return inspection.apply(connection);
+        } catch (SQLException cause) {
+            throw isOutage(cause) ? unavailable(where, cause) : failed(cause);
+        }
+    }
+
+    private Optional<DatabaseFault> readCatalog() {
+        Optional<DatabaseFault> fault = inspect(Catalog::fault);
+        boolean isReadOnly = fault.filter(found ->
+                        found.cause() == DatabaseFault.Cause.READ_ONLY || found.cause() == DatabaseFault.Cause.STANDBY)
+                .isPresent();
+        long now = System.nanoTime();
+        if (isReadOnly && now - reconnectedNanos >= RECONNECT_INTERVAL.toNanos()) {
+            reconnectedNanos = now;
+            pool.getHikariPoolMXBean().softEvictConnections();
+        }
+        return fault;
     }
 
     /// A Java array as one of PostgreSQL, for `unnest`.
@@ -204,6 +287,7 @@ final class Database implements AutoCloseable {
 
     @Override
     public void close() {
+        faults.close();
         // The pool aborts a running query, and both sides would log that as an error.
         long start = System.nanoTime();
         while (pool.getHikariPoolMXBean().getActiveConnections() > 0
@@ -229,15 +313,29 @@ final class Database implements AutoCloseable {
         return pool;
     }
 
-    private MetadataException translated(Exception cause) {
+    private MetadataException translated(Object operation, Exception cause) {
+        if (isOutage(cause)) {
+            return unavailable(where, cause);
+        }
         String state = sqlState(cause);
-        boolean away = cause instanceof ConnectionException
+        if (state.isEmpty()) {
+            return failed(cause);
+        }
+        MetadataException refused =
+                new MetadataException(faults.onRefused(operation, state, DatabaseErrors.reason(cause)));
+        refused.initCause(cause);
+        return refused;
+    }
+
+    private static boolean isOutage(Exception cause) {
+        String state = sqlState(cause);
+        return cause instanceof ConnectionException
                 || state.startsWith("08")
                 || state.startsWith("57P")
                 || state.equals(ENDED_AS_SILENT);
-        if (away) {
-            return unavailable(where, cause);
-        }
+    }
+
+    private static MetadataException failed(Exception cause) {
         return new MetadataException(Kind.FAILED, "Database query failed: " + DatabaseErrors.reason(cause), cause);
     }
 

@@ -3,6 +3,7 @@ package dev.stationmaster.metadata.postgres;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.NewDeadLetter;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -88,6 +89,8 @@ final class DeadLetterInsert {
     }
 
     private List<Long> run(Handle handle) {
+        Connection connection = handle.getConnection();
+        Function<NewDeadLetter, String> reason = letter -> StorableText.ofReason(connection, letter.reason());
         return handle.createQuery(INSERT)
                 .bind("stations", texts(NewDeadLetter::station))
                 .bind("partitions", texts(NewDeadLetter::partition))
@@ -95,25 +98,23 @@ final class DeadLetterInsert {
                 .bind("sequences", texts(NewDeadLetter::sequence))
                 .bind("kinds", texts(letter -> PostgresDeadLetterStore.word(letter.kind())))
                 .bind("groups", texts(NewDeadLetter::group))
-                .bind("reasons", texts(NewDeadLetter::reason))
+                .bind("reasons", texts(reason))
                 .bind("deliveries", texts(NewDeadLetter::deliveries))
                 .bind("producers", texts(NewDeadLetter::producer))
                 .bind("headers", texts(letter -> Headers.toJson(letter.headers())))
                 .bind("payloads", bytes(NewDeadLetter::payload))
-                .bind("pieces", bytes(letter -> Pieces.of(letter.payload(), Database.storable(letter.reason()))))
+                .bind("pieces", bytes(letter -> Pieces.of(letter.payload(), reason.apply(letter))))
                 .bind("sentAts", texts(NewDeadLetter::sentAt))
                 .bind("ats", texts(NewDeadLetter::at))
-                .bind("trails", texts(letter -> Trail.toJson(letter.trail())))
+                .bind("trails", texts(letter -> Trail.toJson(connection, letter.trail())))
                 .bind("trailMax", DeadLetterStore.TRAIL_MAX)
                 .mapTo(Long.class)
                 .list();
     }
 
-    private Argument texts(Function<NewDeadLetter, Object> column) {
-        return Database.array(letters.stream()
-                .map(column)
-                .map(value -> Database.storable(value.toString()))
-                .toArray(String[]::new));
+    private Argument texts(Function<NewDeadLetter, ?> column) {
+        return StorableText.array(
+                letters.stream().map(column).map(Object::toString).toList());
     }
 
     private Argument bytes(Function<NewDeadLetter, byte[]> column) {

@@ -22,12 +22,12 @@ final class PostgresAuditStore implements AuditStore {
                 handle.createUpdate("""
                                 insert into audit_logs (station, action, target, message, created_by, address, created_at)
                                 values (:station, :action, :target, :message, :user, :address, :at)""")
-                        .bind("station", Database.storable(entry.station()))
+                        .bind("station", StorableText.argument(entry.station()))
                         .bind("action", entry.action())
-                        .bind("target", Database.storable(entry.target()))
-                        .bind("message", Database.storable(entry.message()))
-                        .bind("user", Database.storable(entry.user()))
-                        .bind("address", entry.address())
+                        .bind("target", StorableText.argument(entry.target()))
+                        .bind("message", StorableText.argument(entry.message()))
+                        .bind("user", StorableText.argument(entry.user()))
+                        .bind("address", StorableText.argument(entry.address()))
                         .bind("at", entry.at())
                         .execute();
             }
@@ -39,7 +39,7 @@ final class PostgresAuditStore implements AuditStore {
         return database.call(handle -> handle.createQuery("""
                         select * from audit_logs where station = :station
                         order by created_at desc, id desc limit :limit""")
-                .bind("station", station)
+                .bind("station", StorableText.argument(station))
                 .bind("limit", limit)
                 .map((row, context) -> entry(row))
                 .list());

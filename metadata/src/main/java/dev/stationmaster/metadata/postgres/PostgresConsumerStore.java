@@ -19,7 +19,7 @@ final class PostgresConsumerStore extends ClientTable<ConsumerMember> implements
                 , consumers_group, max_ack_time_ms, max_msg_deliveries, start_sequence, last_messages) values ("""
                 + VALUES + ", :group, :ackTime, :deliveries, :start, :last) returning id";
         return database.call(handle -> member.withId(bind(handle.createQuery(sql), member.client())
-                .bind("group", member.group())
+                .bind("group", StorableText.argument(member.group()))
                 .bind("ackTime", member.maxAckTimeMillis())
                 .bind("deliveries", member.maxDeliveries())
                 .bind("start", member.startSequence())
@@ -32,8 +32,8 @@ final class PostgresConsumerStore extends ClientTable<ConsumerMember> implements
     public List<ConsumerMember> ofGroup(String station, String group) {
         return database.call(handle -> list(handle.createQuery(
                         "select * from consumers where station = :station and consumers_group = :group" + ORDER)
-                .bind("station", station)
-                .bind("group", group)));
+                .bind("station", StorableText.argument(station))
+                .bind("group", StorableText.argument(group))));
     }
 
     @Override

@@ -119,7 +119,7 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
                         + " join dead_letter_groups g on g.dead_letter_id = d.id and g.group_name = :group"
                         + " where d.stream_id = :stream and d.sequence = any(:sequences)"
                         + " and d.kind = 'poison' and d.dropped_at is null")
-                .bind("group", group)
+                .bind("group", StorableText.argument(group))
                 .bind("stream", streamId)
                 .bindArray("sequences", Long.class, sequences)
                 .mapTo(Long.class)
@@ -194,7 +194,7 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
             statement.bindArray("ids", Long.class, which.ids());
         }
         if (!which.station().isEmpty()) {
-            statement.bind("station", which.station());
+            statement.bind("station", StorableText.argument(which.station()));
         }
         if (which.partition() != 0) {
             statement.bind("partition", which.partition());
@@ -206,13 +206,13 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
             statement.bind("maxId", which.maxId());
         }
         if (which.cause() != null) {
-            statement.bind("cause", Database.storable(which.cause()));
+            statement.bind("cause", StorableText.argument(which.cause()));
         }
         if (!which.group().isEmpty()) {
-            statement.bind("group", Database.storable(which.group()));
+            statement.bind("group", StorableText.argument(which.group()));
         }
         if (!which.text().isEmpty()) {
-            bindText(statement, "reason", Database.storable(which.text()));
+            bindText(statement, "reason", StorableText.of(statement.getContext().getConnection(), which.text()));
             bindText(statement, "payload", which.text());
         }
         return statement;
@@ -253,7 +253,7 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
     public Map<String, Long> countByGroup(String station) {
         return database.call(handle -> counts(handle.createQuery("select group_name, count(*) from " + HELD_GROUPS
                         + " and station = :station group by 1 order by 1")
-                .bind("station", station)));
+                .bind("station", StorableText.argument(station))));
     }
 
     @Override
@@ -283,7 +283,7 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
                             order by l.last_at desc, l.id desc limit 1) d
                         order by c.letters desc, c.station, c.cause""")
                 .bind("causes", CAUSES_MAX)
-                .bind("station", station)
+                .bind("station", StorableText.argument(station))
                 .map((row, context) -> Cause.builder()
                         .station(row.getString("station"))
                         .cause(row.getString("cause"))
@@ -456,12 +456,9 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
                             using unnest(cast(:ids as bigint[]), cast(:groups as text[])) as mark (id, group_name)
                             where g.dead_letter_id = mark.id and g.group_name = mark.group_name""")
                     .bindArray("ids", Long.class, ids)
-                    .bindArray(
+                    .bind(
                             "groups",
-                            String.class,
-                            marks.stream()
-                                    .map(mark -> Database.storable(mark.group()))
-                                    .toList())
+                            StorableText.array(marks.stream().map(Mark::group).toList()))
                     .execute();
             removeWithoutGroup(handle, ids);
             return removed;
@@ -475,8 +472,8 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
                             delete from dead_letter_groups g using dead_letters d
                             where d.id = g.dead_letter_id and d.station = :station and g.group_name = :group
                             returning d.id""")
-                    .bind("station", station)
-                    .bind("group", Database.storable(group))
+                    .bind("station", StorableText.argument(station))
+                    .bind("group", StorableText.argument(group))
                     .mapTo(Long.class)
                     .list();
             removeWithoutGroup(handle, ids);
@@ -547,23 +544,26 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
                                 and n.kind = 'poison' and n.dropped_at is null))""").bind("drop", drop).execute());
     }
 
-    /// Sums up the counts too, which are changes until then.
+    /// Also sums up the changes of the counts, even if the deletion fails.
     @Override
     public int removeDroppedBefore(Instant limit) {
-        database.run(handle -> handle.createUpdate("""
-                        with gone as (delete from dead_letter_counts returning *)
-                        insert into dead_letter_counts
-                        select station, cause, sum(change) from gone group by station, cause having sum(change) <> 0""").execute());
-        return database.call(handle -> handle.createUpdate("delete from dead_letters where dropped_at < :limit")
-                .bind("limit", limit)
-                .execute());
+        try {
+            return database.call(handle -> handle.createUpdate("delete from dead_letters where dropped_at < :limit")
+                    .bind("limit", limit)
+                    .execute());
+        } finally {
+            database.run(handle -> handle.execute("""
+                    with gone as (delete from dead_letter_counts returning *)
+                    insert into dead_letter_counts (station, cause, change)
+                    select station, cause, sum(change) from gone group by station, cause having sum(change) <> 0"""));
+        }
     }
 
     @Override
     public int removeStation(String station, int partition) {
         return database.call(handle -> handle.createUpdate(
                         "delete from dead_letters where station = :station and (:partition = 0 or partition = :partition)")
-                .bind("station", station)
+                .bind("station", StorableText.argument(station))
                 .bind("partition", partition)
                 .execute());
     }

@@ -33,8 +33,8 @@ final class PostgresJobStore implements JobStore {
                         values (:kind, :station, :request, :rate, :total, :user)
                         returning\s""" + COLUMNS)
                 .bind("kind", job.kind())
-                .bind("station", Database.storable(job.station()))
-                .bind("request", Database.storable(job.request()))
+                .bind("station", StorableText.argument(job.station()))
+                .bind("request", StorableText.argument(job.request()))
                 .bind("rate", job.itemsPerSecond())
                 .bind("total", job.total())
                 .bind("user", job.user())
@@ -107,7 +107,7 @@ final class PostgresJobStore implements JobStore {
                                 done = done + :done, skipped = skipped + :skipped, failed = failed + :failed,
                                 held_until =\s""" + HOLD_TIME + " where id = :id and holder = :holder returning " + COLUMNS)
                     .bind("position", step.position())
-                    .bind("note", Database.storable(step.note()))
+                    .bind("note", StorableText.argument(step.note()))
                     .bind("done", step.count(Result.DONE))
                     .bind("skipped", step.count(Result.SKIPPED))
                     .bind("failed", step.count(Result.FAILED))
@@ -139,12 +139,9 @@ final class PostgresJobStore implements JobStore {
                         "results",
                         String.class,
                         outcomes.stream().map(outcome -> word(outcome.result())).toList())
-                .bindArray(
+                .bind(
                         "notes",
-                        String.class,
-                        outcomes.stream()
-                                .map(outcome -> Database.storable(outcome.note()))
-                                .toList())
+                        StorableText.array(outcomes.stream().map(Outcome::note).toList()))
                 .execute();
     }
 
@@ -155,7 +152,7 @@ final class PostgresJobStore implements JobStore {
                                     holder = '', held_until = '-infinity'
                                 where id = :id and holder = :holder and state = 'running'""")
                         .bind("state", word(state))
-                        .bind("note", Database.storable(note))
+                        .bind("note", StorableText.argument(note))
                         .bind("id", id)
                         .bind("holder", holder)
                         .execute()

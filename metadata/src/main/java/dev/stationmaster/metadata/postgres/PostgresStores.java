@@ -2,6 +2,8 @@ package dev.stationmaster.metadata.postgres;
 
 import dev.stationmaster.metadata.AuditStore;
 import dev.stationmaster.metadata.ConsumerStore;
+import dev.stationmaster.metadata.DatabaseFault;
+import dev.stationmaster.metadata.DatabaseHealth;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.JobStore;
 import dev.stationmaster.metadata.MetadataConfig;
@@ -116,12 +118,39 @@ public final class PostgresStores implements MetadataStores {
     public MetadataStatus status() {
         try {
             int found = schemaVersion();
+            Optional<DatabaseFault> hiding = found == 0
+                    ? database.faults().check().filter(fault -> fault.cause() == DatabaseFault.Cause.MISSING_RIGHT)
+                    : Optional.empty();
+            if (hiding.isPresent()) {
+                return new MetadataStatus.Unavailable(hiding.get().describe());
+            }
             return found == Migrations.VERSION
                     ? new MetadataStatus.Ready(found)
                     : new MetadataStatus.WrongSchema(found, Migrations.VERSION);
         } catch (MetadataException cause) {
             return new MetadataStatus.Unavailable(String.valueOf(cause.getMessage()));
         }
+    }
+
+    @Override
+    public DatabaseHealth health() {
+        try {
+            Optional<DatabaseFault> fault = database.faults().check();
+            return new DatabaseHealth(status(), fault);
+        } catch (MetadataException cause) {
+            return new DatabaseHealth(
+                    new MetadataStatus.Unavailable(String.valueOf(cause.getMessage())), Optional.empty());
+        }
+    }
+
+    @Override
+    public Optional<DatabaseFault> observedFault() {
+        return database.faults().observed();
+    }
+
+    @Override
+    public List<DatabaseFault> warnings() {
+        return database.inspect(Catalog::warnings);
     }
 
     /// The server's snapshot changes whenever a transaction that wrote has ended. Unlike `LISTEN`, this works behind a

@@ -21,9 +21,9 @@ final class PostgresUndoStore implements UndoStore {
                         insert into undos (kind, target, data, created_by)
                         values (:kind, :target, :data, :user) returning *""")
                 .bind("kind", kind)
-                .bind("target", Database.storable(target))
+                .bind("target", StorableText.argument(target))
                 .bind("data", data)
-                .bind("user", Database.storable(user))
+                .bind("user", StorableText.argument(user))
                 .map((row, context) -> undo(row))
                 .one());
     }

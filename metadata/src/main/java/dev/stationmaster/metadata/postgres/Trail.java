@@ -1,6 +1,7 @@
 package dev.stationmaster.metadata.postgres;
 
 import dev.stationmaster.metadata.DeadLetter.Delivery;
+import java.sql.Connection;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -19,13 +20,13 @@ final class Trail {
 
     private Trail() {}
 
-    static String toJson(List<Delivery> trail) {
+    static String toJson(Connection connection, List<Delivery> trail) {
         ArrayNode all = JSON.createArrayNode();
         for (Delivery delivery : trail) {
             all.addObject()
-                    .put("group", Database.storable(delivery.group()))
+                    .put("group", StorableText.of(connection, delivery.group()))
                     .put("at", ChronoUnit.NANOS.between(Instant.EPOCH, delivery.at()))
-                    .put("client", Database.storable(delivery.client()))
+                    .put("client", StorableText.of(connection, delivery.client()))
                     .put("outcome", delivery.outcome().name().toLowerCase(Locale.ROOT));
         }
         return all.toString();

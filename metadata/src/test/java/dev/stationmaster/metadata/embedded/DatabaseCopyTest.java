@@ -19,7 +19,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +42,7 @@ class DatabaseCopyTest {
 
     @Test
     void copiesEveryRowAsAnOrdinaryUserBesideOtherTables() throws SQLException {
-        MetadataConfig target = ofOrdinaryUser("UTF8");
+        MetadataConfig target = TestDatabase.createForOrdinaryUser("UTF8");
         TestDatabase.execute(target, "create schema broker; alter role current_user set search_path = broker");
         TestDatabase.execute(target, "create table invoices as select 7 as id");
 
@@ -83,13 +82,40 @@ class DatabaseCopyTest {
 
     @Test
     void aFailedCopyLeavesNoRowsAndQuotesNone() throws SQLException {
-        MetadataConfig target = ofOrdinaryUser("LATIN1");
+        MetadataConfig target = TestDatabase.createForOrdinaryUser("UTF8");
+        Migrations.runTo(target, 12);
+        TestDatabase.execute(target, "alter table users add constraint no_names check (full_name = '')");
 
         assertThatThrownBy(() -> copy(source, target))
-                .hasMessageContaining("LATIN1")
+                .hasMessageContaining("no_names")
+                .hasMessageNotContaining("名前")
                 .hasMessageNotContaining("COPY users");
 
         assertThat(rows(target)).containsEntry("audit_logs", null).containsEntry("users", null);
+    }
+
+    @Test
+    void aTargetThatIsNotUtf8IsLeftUntouched() throws SQLException {
+        MetadataConfig target = TestDatabase.createForOrdinaryUser("LATIN1");
+
+        assertThatThrownBy(() -> copy(source, target)).hasMessageContainingAll("LATIN1", "ENCODING 'UTF8'");
+
+        assertThat(rows(target)).isEmpty();
+    }
+
+    @Test
+    void theKeysOfTheCountsContinueInTheCopy() {
+        MetadataConfig current = TestDatabase.createEmpty();
+        MetadataStores.migrate(current);
+        String insert = "insert into dead_letter_counts values ('orders', '', 1), ('orders', '', 1)";
+        TestDatabase.execute(current, insert);
+        MetadataConfig target = TestDatabase.createEmpty();
+
+        copy(current, target);
+        TestDatabase.execute(target, insert);
+
+        assertThat(TestDatabase.column(target, "select id from dead_letter_counts"))
+                .hasSize(4);
     }
 
     @Test
@@ -117,15 +143,6 @@ class DatabaseCopyTest {
 
     private void copy(MetadataConfig from, MetadataConfig to) {
         EmbeddedDatabase.copy(from, to, directory.resolve("dump.zip"));
-    }
-
-    /// A new database whose owner is no superuser, as on a managed server.
-    private static MetadataConfig ofOrdinaryUser(String encoding) {
-        String name = "owner_" + UUID.randomUUID().toString().replace("-", "");
-        TestDatabase.execute(source, "create role " + name + " login password 'secret'");
-        TestDatabase.execute(
-                source, "create database %s owner %s template template0 encoding '%s'".formatted(name, name, encoding));
-        return new MetadataConfig(source.jdbcUrl().replaceFirst("[^/]+$", name), name, "secret");
     }
 
     /// The text of each table; null for an empty one.

@@ -3,6 +3,7 @@ package dev.stationmaster.metadata.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.stationmaster.metadata.DatabaseFault;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStatus;
 import dev.stationmaster.metadata.MetadataStores;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @StartsProcesses
 class PgBouncerTest {
     private static Process pgBouncer;
+    private static MetadataConfig direct;
     private static MetadataConfig pooled;
 
     @BeforeAll
@@ -44,7 +46,7 @@ class PgBouncerTest {
                 .map(File::toPath)
                 .findFirst();
         assumeTrue(program.isPresent(), "pgbouncer is not installed (on Debian: apt-get install pgbouncer)");
-        MetadataConfig direct = TestDatabase.createEmpty();
+        direct = TestDatabase.createEmpty();
         int port = TestPorts.next();
         List<String> command = new ArrayList<>(List.of(program.get().toString()));
         if (System.getProperty("user.name").equals("root")) {
@@ -111,6 +113,27 @@ class PgBouncerTest {
             stores.settings().put(key, "value-" + i);
             assertThat(stores.settings().get(key)).contains("value-" + i);
             assertThat(stores.schemas().all()).isEmpty();
+        }
+    }
+
+    @Test
+    void serverConnectionsThatStayedReadOnlyAreReplaced() {
+        String name = direct.jdbcUrl().substring(direct.jdbcUrl().lastIndexOf('/') + 1);
+        MetadataConfig server = TestDatabase.connection();
+        TestDatabase.execute(server, "alter database " + name + " set default_transaction_read_only = on");
+        TestDatabase.execute(
+                server, "select pg_terminate_backend(pid, 60000) from pg_stat_activity where datname = '" + name + "'");
+        try (MetadataStores stores = MetadataStores.open(pooled)) {
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(stores.health().fault())
+                            .map(DatabaseFault::cause)
+                            .contains(DatabaseFault.Cause.READ_ONLY));
+
+            TestDatabase.execute(server, "alter database " + name + " reset default_transaction_read_only");
+
+            readAndWrite(stores, "after-read-only");
+            assertThat(stores.health().fault()).isEmpty();
         }
     }
 

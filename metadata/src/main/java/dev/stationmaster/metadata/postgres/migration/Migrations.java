@@ -2,9 +2,11 @@ package dev.stationmaster.metadata.postgres.migration;
 
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataException;
+import dev.stationmaster.metadata.postgres.connection.DatabaseEncoding;
 import dev.stationmaster.metadata.postgres.connection.DatabaseErrors;
 import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
@@ -16,7 +18,7 @@ import org.flywaydb.core.internal.exception.FlywayMigrateException;
 /// Brings a database to the schema of this version.
 public final class Migrations {
     /// Number of the newest file. A test holds it against the files.
-    public static final int VERSION = 12;
+    public static final int VERSION = 13;
 
     /// Flyway's table, in which the schema's version is read.
     public static final String HISTORY = "stationmaster_schema_history";
@@ -50,6 +52,7 @@ public final class Migrations {
 
     private static void migrate(MetadataConfig config, MigrationVersion target) {
         try {
+            requireUtf8IfNew(config);
             Flyway.configure()
                     .dataSource(new PostgresDataSource(config, Map.of()))
                     .locations("classpath:dev/stationmaster/metadata/postgres/migration")
@@ -59,7 +62,7 @@ public final class Migrations {
                     .target(target)
                     .load()
                     .migrate();
-        } catch (FlywayException cause) {
+        } catch (FlywayException | SQLException cause) {
             throw new MetadataException(
                     MetadataException.Kind.FAILED,
                     "Failed to migrate the database at " + config.redactedUrl() + " to schema version " + VERSION + ": "
@@ -68,7 +71,29 @@ public final class Migrations {
         }
     }
 
-    private static String script(FlywayException cause) {
+    /// A database that an earlier release has accepted stays in use.
+    private static void requireUtf8IfNew(MetadataConfig config) throws SQLException {
+        try (Connection connection = new PostgresDataSource(config, Map.of()).getConnection()) {
+            DatabaseEncoding encoding = DatabaseEncoding.of(connection);
+            if (!encoding.isUtf8() && !hasSchema(connection)) {
+                encoding.requireUtf8();
+            }
+        }
+    }
+
+    private static boolean hasSchema(Connection connection) throws SQLException {
+        return hasRow(connection, "select where to_regclass('" + HISTORY + "') is not null")
+                && hasRow(connection, "select from " + HISTORY + " where success and version::int > 0");
+    }
+
+    private static boolean hasRow(Connection connection, String query) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            return rows.next();
+        }
+    }
+
+    private static String script(Exception cause) {
         return cause instanceof FlywayMigrateException failed && failed.getMigration() != null
                 ? failed.getMigration().getScript() + ": "
                 : "";

@@ -1,0 +1,58 @@
+package dev.stationmaster.metadata.postgres;
+
+import static dev.stationmaster.metadata.TestDatabase.column;
+import static dev.stationmaster.metadata.TestDatabase.execute;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.TestDatabase;
+import dev.stationmaster.metadata.postgres.migration.Migrations;
+import dev.stationmaster.testing.StartsProcesses;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// What holds for every table that the migrations create.
+@StartsProcesses
+class MigratedTablesTest {
+    private static final String TABLES = "select relname from pg_class t"
+            + " where relkind = 'r' and relnamespace = 'public'::regnamespace and relname <> '" + Migrations.HISTORY
+            + "'";
+
+    /// As release 0.5.0 sums up the counts.
+    private static final String RELEASED_SUM = """
+            with gone as (delete from dead_letter_counts returning *)
+            insert into dead_letter_counts
+            select station, cause, sum(change) from gone group by station, cause having sum(change) <> 0""";
+
+    @Test
+    void eachHasAPrimaryKeyAndIsCheckedForRights() {
+        MetadataConfig database = TestDatabase.createEmpty();
+        MetadataStores.migrate(database);
+
+        assertThat(column(database, TABLES)).containsExactlyInAnyOrderElementsOf(Catalog.TABLES);
+        assertThat(column(
+                        database,
+                        TABLES + " and not exists (select from pg_index where indrelid = t.oid and indisprimary)"))
+                .isEmpty();
+    }
+
+    @Test
+    void equalCountsSurviveTheMigrationWhileAllTablesArePublished() {
+        MetadataConfig database = TestDatabase.createEmpty();
+        Migrations.runTo(database, 12);
+        execute(database, "insert into dead_letter_counts select 'orders', 'x', 1 from generate_series(1, 3)");
+        execute(database, "create publication everything for all tables");
+
+        MetadataStores.migrate(database);
+
+        try (MetadataStores stores = MetadataStores.connect(database)) {
+            assertThat(stores.deadLetters().countByStation()).isEqualTo(Map.of("orders", 3L));
+            execute(database, RELEASED_SUM);
+            stores.deadLetters().removeDroppedBefore(Instant.EPOCH);
+            assertThat(column(database, "select change from dead_letter_counts"))
+                    .containsExactly("3");
+        }
+    }
+}
