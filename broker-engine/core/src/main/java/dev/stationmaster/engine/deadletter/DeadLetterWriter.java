@@ -25,6 +25,7 @@ import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.engine.worker.Worker;
+import dev.stationmaster.metadata.DatabaseFault;
 import dev.stationmaster.metadata.DeadLetter.Delivery;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.MetadataException;
@@ -44,6 +45,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,13 +79,18 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
     private final Optional<DeadLetterStore> store;
     private final StoredCopies copies;
     private final RetryQueue<Letter> unwritten =
-            new RetryQueue<>("dead-letters", BATCH_MAX, Letter::bytes, this::write);
+            new RetryQueue<>("dead-letters", BATCH_MAX, Letter::bytes, this::writeNew);
+    /// Letters that the database refused one by one. They wait apart, so that their backoff delays no others.
+    private final RetryQueue<Letter> refused =
+            new RetryQueue<>("refused-dead-letters", BATCH_MAX, Letter::bytes, this::writeRefused);
     private final RetryQueue<Letter> uncopied =
             new RetryQueue<>("dead-letter-copies", BATCH_MAX, Letter::bytes, this::copy);
     private final RetryQueue<Long> goneStreams =
             new RetryQueue<>("dead-letters-of-gone-streams", GONE_BATCH_MAX, stream -> 1, this::removeStreams);
     private final AtomicLong looseBytes = new AtomicLong();
     private final LongAdder written = new LongAdder();
+    /// Why a letter was last refused. Written by the two threads that write rows.
+    private volatile @Nullable DatabaseFault refusal;
 
     /// Letters of outboxes on their way: an outbox brings all of its own again each time that this node takes its group
     /// over.
@@ -119,6 +126,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
         if (store.isPresent()) {
             copies.start();
             unwritten.start();
+            refused.start();
             uncopied.start();
             goneStreams.start();
         }
@@ -388,21 +396,36 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                 .toList();
     }
 
+    private List<Letter> writeNew(List<Letter> all) {
+        return write(all, refused::add);
+    }
+
+    private List<Letter> writeRefused(List<Letter> all) {
+        List<Letter> left = new ArrayList<>();
+        left.addAll(write(all, left::add));
+        return left;
+    }
+
     /// Writes rows: together, or one by one when one of them is refused, so that it does not keep the others out.
-    private List<Letter> write(List<Letter> all) {
+    ///
+    /// @param onRefused takes each letter that is refused for its own contents
+    /// @return the letters that wait for the database
+    private List<Letter> write(List<Letter> all, Consumer<Letter> onRefused) {
         // With its stream a station's rows have gone too.
         Map<Boolean, List<Letter>> wanted = all.stream().collect(Collectors.partitioningBy(this::isWanted));
         settle(wanted.getOrDefault(false, List.of()));
         List<Letter> batch = wanted.getOrDefault(true, List.of());
         DeadLetterStore rows = store.orElseThrow();
         List<Letter> left = new ArrayList<>();
+        List<Letter> waiting = new ArrayList<>();
         try {
             rows.addAll(batch.stream().map(Letter::row).toList());
         } catch (MetadataException together) {
             MetadataException problem = together;
             for (Letter letter : batch) {
-                if (problem.kind() == MetadataException.Kind.UNAVAILABLE) {
+                if (problem.isTemporary()) {
                     left.add(letter);
+                    waiting.add(letter);
                     continue;
                 }
                 try {
@@ -410,6 +433,12 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                 } catch (MetadataException alone) {
                     problem = alone;
                     left.add(letter);
+                    if (alone.isTemporary()) {
+                        waiting.add(letter);
+                    } else {
+                        refusal = refusal(alone);
+                        onRefused.accept(letter);
+                    }
                 }
             }
             if (!left.isEmpty()) {
@@ -433,7 +462,15 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
             }
         }
         settle(done);
-        return left;
+        return waiting;
+    }
+
+    private static DatabaseFault refusal(MetadataException cause) {
+        String reason = cause.fault().map(DatabaseFault::text).orElse("See the node's log.");
+        return new DatabaseFault(
+                DatabaseFault.Cause.REJECTED,
+                "A dead letter cannot be stored. " + reason,
+                "See PostgreSQL's log, and undo any change to Stationmaster's tables. The node keeps trying.");
     }
 
     private boolean isWanted(Letter letter) {
@@ -559,18 +596,24 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
 
     /// Dead letters that this node has not yet stored or copied, including those that are being written.
     public int waiting() {
-        return unwritten.unfinished() + uncopied.unfinished();
+        return unwritten.unfinished() + refused.unfinished() + uncopied.unfinished();
+    }
+
+    /// Why the database refuses some dead letters, while any of them waits.
+    public Optional<DatabaseFault> fault() {
+        return refused.unfinished() == 0 ? Optional.empty() : Optional.ofNullable(refusal);
     }
 
     /// The threads that write, for who looks whether they get on.
     public Stream<Worker> workers() {
-        return Stream.of(unwritten.worker(), uncopied.worker(), goneStreams.worker());
+        return Stream.of(unwritten.worker(), refused.worker(), uncopied.worker(), goneStreams.worker());
     }
 
     /// What is left waits in its outbox for whoever leads next.
     @Override
     public void close() {
         unwritten.close();
+        refused.close();
         uncopied.close();
         goneStreams.close();
     }

@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Removes rows past their retention from the metadata every two minutes, while this node leads the meta group: one
 /// node does it. Confined to the thread of its duty.
@@ -42,14 +44,36 @@ public final class RowSweep {
                 return;
             }
             RowRetention retention = RowRetention.of(stores.settings());
-            List<DeadLetterSequences> expired = new DeadLetterExpiry(stores, retention.deadLetters(), now).report();
-            int removed = retention.sweep(stores, now);
-            onExpired.accept(expired);
+            int removed = tryDelete(() -> sweepDeadLetters(retention, now))
+                    + tryDelete(() -> retention.sweepOtherRows(stores, now));
             if (removed > 0) {
                 log.info("Deleted {} expired rows from the metadata database", removed);
             }
         } catch (MetadataException away) {
-            log.debug("Failed to delete expired rows from the metadata database; will retry: {}", away.getMessage());
+            logFailure(away);
         }
+    }
+
+    /// Dead letters are kept if their deletion cannot be reported.
+    private int sweepDeadLetters(RowRetention retention, Instant now) {
+        List<DeadLetterSequences> expired = new DeadLetterExpiry(stores, retention.deadLetters(), now).report();
+        int removed = retention.sweepDeadLetters(stores, now);
+        onExpired.accept(expired);
+        return removed;
+    }
+
+    private static int tryDelete(IntSupplier deletion) {
+        try {
+            return deletion.getAsInt();
+        } catch (MetadataException failure) {
+            logFailure(failure);
+            return 0;
+        }
+    }
+
+    /// An outage is logged elsewhere.
+    private static void logFailure(MetadataException failure) {
+        log.atLevel(failure.kind() == MetadataException.Kind.UNAVAILABLE ? Level.DEBUG : Level.WARN)
+                .log("Failed to delete expired rows from the metadata database; will retry: {}", failure.getMessage());
     }
 }

@@ -46,9 +46,10 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
     private final Map<Long, Set<String>> sockets = new HashMap<>();
 
     private final Worker worker;
-    private volatile boolean away;
+    /// Why the change at the head of the queue waits; null if it does not. Written by the worker.
+    private volatile @Nullable MetadataException obstacle;
 
-    /// @param lasting whether to try again while the database is unavailable
+    /// @param lasting whether to try again while the database is unavailable or cannot be written
     private record Change(String what, Consumer<MetadataStores> work, boolean lasting) {}
 
     public ClientRoster(MetadataStores stores, int node) {
@@ -80,7 +81,7 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
             written.countDown();
         });
         try {
-            if (!away && !written.await(WRITTEN_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (obstacle == null && !written.await(WRITTEN_MILLIS, TimeUnit.MILLISECONDS)) {
                 LOG.debug(
                         "Consumer {} joined before it was recorded in the database",
                         member.client().name());
@@ -185,7 +186,11 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
                 throw unforeseen;
             }
         };
-        if (away || !queue.offer(new Change(what, work, false))) {
+        MetadataException known = obstacle;
+        if (known != null && known.fault().isPresent()) {
+            throw new MetadataException(known.fault().get());
+        }
+        if (known != null || !queue.offer(new Change(what, work, false))) {
             throw unavailable(what, new IllegalStateException("the database is unavailable"));
         }
         try {
@@ -194,6 +199,10 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
             Thread.currentThread().interrupt();
             throw unavailable(what, e);
         } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
+            if (e.getCause() instanceof MetadataException refused
+                    && refused.fault().isPresent()) {
+                throw refused;
+            }
             throw unavailable(what, e);
         }
     }
@@ -217,17 +226,18 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
         for (Duration pause = Duration.ofMillis(100); ; pause = longer(pause)) {
             try {
                 change.work().accept(stores);
-                away = false;
+                obstacle = null;
                 return;
             } catch (MetadataException e) {
-                if (e.kind() == MetadataException.Kind.FAILED || !change.lasting()) {
+                if (!e.isTemporary() || !change.lasting()) {
+                    obstacle = null;
                     LOG.warn("Dropped the database update for {}: {}", change.what(), e.getMessage());
                     return;
                 }
-                if (!away) {
+                if (obstacle == null) {
                     LOG.warn("Failed to update client records; will retry: {}", e.getMessage());
                 }
-                away = true;
+                obstacle = e;
                 worker.rest(pause);
             }
         }

@@ -16,6 +16,7 @@ import dev.stationmaster.metadata.DeadLetter.Delivery.Outcome;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataException.Kind;
+import dev.stationmaster.metadata.NewDeadLetter;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,9 @@ class DeadLetterWriterTest {
 
     /// What happens to the n-th call that writes, from 1; null for nothing.
     private volatile Function<Integer, Kind> fault = call -> null;
+
+    /// By sequence, the rows that fail each statement that has them.
+    private volatile LongPredicate isBad = _ -> false;
 
     private DeadLetterWriter writer;
 
@@ -64,6 +69,9 @@ class DeadLetterWriterTest {
                 getClass().getClassLoader(), new Class<?>[] {DeadLetterStore.class}, (proxy, method, arguments) -> {
                     boolean writes = method.getName().startsWith("add");
                     Kind kind = writes ? fault.apply(calls.incrementAndGet()) : null;
+                    if (writes && hasBadRow(arguments[0])) {
+                        kind = Kind.FAILED;
+                    }
                     if (kind != null) {
                         throw new MetadataException(kind, "as the test wants it", new IllegalStateException());
                     }
@@ -73,6 +81,11 @@ class DeadLetterWriterTest {
                         throw e.getCause();
                     }
                 });
+    }
+
+    private boolean hasBadRow(Object rows) {
+        List<?> all = rows instanceof List<?> list ? list : List.of(rows);
+        return all.stream().anyMatch(row -> isBad.test(((NewDeadLetter) row).sequence()));
     }
 
     private void station(String name, String dlsStation) {
@@ -126,6 +139,25 @@ class DeadLetterWriterTest {
         fault = call -> null;
         await().atMost(PATIENCE).until(() -> outbox.done.equals(List.of(1L, 2L)));
         assertThat(rows()).containsExactly(1L, 2L);
+    }
+
+    /// In one queue, the backoff of the 40 refused batches would hold the last letter back for over five minutes.
+    @Test
+    void refusedRowsDelayNoOtherAndAreReportedUntilTheyAreStored() {
+        station("orders", "");
+        isBad = sequence -> sequence <= 4_000;
+        for (int sequence = 1; sequence <= 4_001; sequence++) {
+            fail("orders$1", sequence, "");
+        }
+        writer.start();
+
+        await().atMost(PATIENCE).until(() -> outbox.done.equals(List.of(4_001L)));
+        assertThat(writer.fault().orElseThrow().text()).contains("cannot be stored");
+
+        isBad = _ -> false;
+        await().atMost(PATIENCE).until(() -> writer.waiting() == 0);
+        assertThat(world.stores.deadLetters().countByStation()).containsEntry("orders", 4_001L);
+        assertThat(writer.fault()).isEmpty();
     }
 
     @Test

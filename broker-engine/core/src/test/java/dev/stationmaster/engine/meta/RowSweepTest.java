@@ -2,6 +2,7 @@ package dev.stationmaster.engine.meta;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.engine.stationapi.RefusingStores;
 import dev.stationmaster.metadata.AuditEntry;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterSequences;
@@ -70,6 +71,15 @@ class RowSweepTest {
         assertThat(stores.audit().list(Long.MAX_VALUE, 9)).hasSize(1);
 
         sweep(NEXT_MONTH, 1);
+        assertThat(stores.audit().list(Long.MAX_VALUE, 9)).isEmpty();
+    }
+
+    @Test
+    void otherRowsAreDeletedWhileDeadLettersCannotBe() {
+        stores.audit().addAll(List.of(new AuditEntry(0, "", "test", "", "Changed", "root", "", TODAY)));
+
+        new RowSweep(RefusingStores.of(stores, "deadLetters"::equals), () -> NEXT_MONTH, expired::addAll).sweep();
+
         assertThat(stores.audit().list(Long.MAX_VALUE, 9)).isEmpty();
     }
 

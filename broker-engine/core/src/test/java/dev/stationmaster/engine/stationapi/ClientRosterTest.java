@@ -2,6 +2,7 @@ package dev.stationmaster.engine.stationapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.metadata.Client;
@@ -12,6 +13,7 @@ import dev.stationmaster.metadata.memory.MemoryStores;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class ClientRosterTest {
@@ -63,6 +65,25 @@ class ClientRosterTest {
             assertThat(active(roster)).isOne();
             leader.look();
             assertThat(active(roster)).isOne();
+        }
+    }
+
+    @Test
+    void rowsWaitWhileTheDatabaseCannotBeWrittenAndRequestsNameTheCause() {
+        MemoryStores stores = new MemoryStores();
+        AtomicBoolean isRefusing = new AtomicBoolean(true);
+        try (ClientRoster roster = new ClientRoster(RefusingStores.of(stores, _ -> isRefusing.get()), 1)) {
+            roster.onConnected(SDK);
+            produce(roster, "own");
+            roster.start();
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThatThrownBy(() -> roster.call("probe", Duration.ZERO, _ -> true))
+                            .hasMessage("No right on producers."));
+
+            isRefusing.set(false);
+
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> stores.producers().all(9).size() == 1);
         }
     }
 

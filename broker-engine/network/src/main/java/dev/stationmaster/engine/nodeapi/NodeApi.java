@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
@@ -207,6 +208,7 @@ public final class NodeApi {
         ArrayNode nodes = cluster.putArray("nodes");
         ArrayNode missing = cluster.putArray("missing");
         ArrayNode losses = cluster.putArray("losses");
+        ArrayNode databaseFaults = cluster.putArray("databaseFaults");
         Map<String, List<JsonNode>> views = new LinkedHashMap<>();
         Map<Integer, JsonNode> replies = new LinkedHashMap<>();
         for (int at = 0; at < answers.size(); at++) {
@@ -226,6 +228,7 @@ public final class NodeApi {
                     .forEach(view -> views.computeIfAbsent(view.get("id").asString(), id -> new ArrayList<>())
                             .add(((ObjectNode) view.deepCopy()).put("node", member.node())));
             answer.path("losses").forEach(losses::add);
+            Optional.ofNullable(node.remove("databaseFault")).ifPresent(databaseFaults::add);
             nodes.add(node.without("losses"));
         }
         ArrayNode list = cluster.putArray("groups");

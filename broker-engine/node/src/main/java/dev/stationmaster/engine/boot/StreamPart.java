@@ -326,6 +326,7 @@ final class StreamPart {
             known.put("copyProblems", copyProblems());
             known.put("recreations", cleanup.reports());
             known.put("losses", losses.losses());
+            databaseFault().ifPresent(fault -> known.put("databaseFault", fault));
             resend.ifPresent(letters -> known.put("deadLetters", figures(letters)));
             return known;
         };
@@ -359,6 +360,13 @@ final class StreamPart {
         started.add("deleted backlogs", backlogs);
         first.reportDeletedBacklogsTo(backlogs);
         return new ClientChanges(writer::writeSoon, Instant::now);
+    }
+
+    private Optional<Map<String, Object>> databaseFault() {
+        return first.office()
+                .fault()
+                .or(() -> stores.flatMap(MetadataStores::observedFault))
+                .map(fault -> Map.of("node", config.node(), "text", fault.text(), "remedy", fault.remedy()));
     }
 
     private Map<String, Object> figures(Resend resend) {
