@@ -1,10 +1,12 @@
 package dev.stationmaster.gateway;
 
+import dev.stationmaster.metadata.DatabaseHealth;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStatus;
 import dev.stationmaster.metadata.MetadataStores;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// Stores that fail during an outage, as those in PostgreSQL do.
@@ -22,6 +24,9 @@ final class UnreliableStores {
             if (!isStore && !method.getName().equals("close") && isDown.getAsBoolean()) {
                 if (returned == MetadataStatus.class) {
                     return new MetadataStatus.Unavailable("timeout");
+                }
+                if (returned == DatabaseHealth.class) {
+                    return new DatabaseHealth(new MetadataStatus.Unavailable("timeout"), Optional.empty());
                 }
                 throw new MetadataException(
                         MetadataException.Kind.UNAVAILABLE, "The database is unavailable: timeout", null);

@@ -55,7 +55,7 @@ public final class KnownUsers {
         try {
             return store.byName(name);
         } catch (MetadataException e) {
-            if (e.kind() != MetadataException.Kind.UNAVAILABLE || version < 0) {
+            if (!e.isTemporary() || version < 0) {
                 throw e;
             }
             return Optional.ofNullable(rows.get(name));

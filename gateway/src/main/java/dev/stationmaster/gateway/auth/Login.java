@@ -115,7 +115,7 @@ public final class Login {
                     .match(address, credentials.username(), credentials.password())
                     .isPresent();
         } catch (MetadataException e) {
-            if (e.kind() != MetadataException.Kind.UNAVAILABLE) {
+            if (!e.isTemporary()) {
                 throw e;
             }
             return true;

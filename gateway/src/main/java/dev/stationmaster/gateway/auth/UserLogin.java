@@ -76,7 +76,7 @@ public final class UserLogin {
                     .orElseThrow(Refusal::unauthorized)
                     .rights();
         } catch (MetadataException e) {
-            if (e.kind() == MetadataException.Kind.UNAVAILABLE && holder.name().equals(Rights.ROOT.user())) {
+            if (e.isTemporary() && holder.name().equals(Rights.ROOT.user())) {
                 return Rights.ROOT;
             }
             throw e;

@@ -349,7 +349,7 @@ final class Sites {
                 new LossCheck(watch::losses),
                 new QuorumCheck(watch::outages),
                 new NodeCheck(cluster::nodes, watch::outages),
-                new DatabaseCheck(metadata::status, watching.rows()::failingSinceMillis),
+                new DatabaseCheck(watching.rows()::failingSinceMillis, metadata::health),
                 new GroupCheck(rights -> groups.view(Optional.empty(), GroupsQuery.LIMIT_MAX, rights)),
                 new RejectionCheck(brokers.internal()),
                 new DroppedMessageCheck(brokers.internal()),

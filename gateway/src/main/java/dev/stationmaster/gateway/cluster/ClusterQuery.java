@@ -12,6 +12,7 @@ import dev.stationmaster.gateway.watch.GroupStats;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.StationFigures;
 import dev.stationmaster.gateway.watch.Watch;
+import dev.stationmaster.metadata.DatabaseHealth;
 import dev.stationmaster.metadata.MetadataStatus;
 import dev.stationmaster.metadata.MetadataStores;
 import java.util.ArrayList;
@@ -73,10 +74,14 @@ public final class ClusterQuery {
         boolean fresh = picture.isCurrent();
         List<ClusterReply.Group> groups = cluster.map(ClusterReply::groupList).orElse(List.of());
         List<ClusterView.Node> nodes = new Nodes(picture, supervised, fresh).list(cluster);
-        MetadataStatus database = metadata.status();
+        DatabaseHealth database = metadata.health();
+        Optional<DatabaseRefusal> refusal = DatabaseRefusal.of(database, picture);
         Health ofNodes =
                 Health.of(nodes, groups, picture.allWithInternal(), fresh).visibleTo(rights);
-        Health health = describe(database).map(ofNodes::degradedBy).orElse(ofNodes);
+        Health health = refusal.map(DatabaseRefusal::text)
+                .or(() -> describe(database.status()))
+                .map(ofNodes::degradedBy)
+                .orElse(ofNodes);
         Optional<String> problem = gatewayProblem.get();
         return new ClusterView(
                 cluster.map(ClusterReply::clusterName).orElse(""),
@@ -89,7 +94,9 @@ public final class ClusterQuery {
                                 .orElse(""),
                 health.trouble(),
                 nodes,
-                services(problem.isEmpty() ? "healthy" : "degraded", database),
+                services(
+                        problem.isEmpty() ? "healthy" : "degraded",
+                        refusal.isPresent() ? "degraded" : state(database.status())),
                 groups.stream().map(ClusterQuery::group).toList(),
                 placements(picture, groups, rights),
                 totals(picture, fresh),
@@ -126,12 +133,15 @@ public final class ClusterQuery {
                         .orElse(0));
     }
 
-    private List<ClusterView.Service> services(String gatewayState, MetadataStatus status) {
-        String database = switch (status) {
+    private static String state(MetadataStatus status) {
+        return switch (status) {
             case MetadataStatus.Ready _ -> "healthy";
             case MetadataStatus.WrongSchema _ -> "degraded";
             case MetadataStatus.Unavailable _ -> "down";
         };
+    }
+
+    private List<ClusterView.Service> services(String gatewayState, String database) {
         int port = supervisor
                 .recentStatus()
                 .map(supervised -> supervised.postgres().port())

@@ -36,6 +36,9 @@ public record AttentionView(
     /// PostgreSQL is unavailable, or has the schema of another release.
     public static final String DATABASE = "database";
 
+    /// PostgreSQL responds, but refuses statements of the gateway or of `nodes`.
+    public static final String DATABASE_UNWRITABLE = "database-unwritable";
+
     /// Retention is about to remove `count` messages that a group has not read.
     public static final String EXPIRING_BACKLOG = "expiring-backlog";
 

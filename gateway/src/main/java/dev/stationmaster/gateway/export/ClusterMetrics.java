@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.export;
 
+import dev.stationmaster.gateway.cluster.DatabaseRefusal;
 import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.gateway.watch.PartitionNames;
 import dev.stationmaster.gateway.watch.Picture;
@@ -28,6 +29,13 @@ final class ClusterMetrics {
                 "Whether the database responds and has the expected schema",
                 Tags.empty(),
                 reading.database().isUp() ? 1 : 0);
+        boolean isRefusing = DatabaseRefusal.of(reading.database().health(), reading.picture())
+                .isPresent();
+        out.gauge(
+                "memphis_metadata_writable",
+                "Whether the database is up and accepts the writes of the gateway and the nodes",
+                Tags.empty(),
+                reading.database().isUp() && !isRefusing ? 1 : 0);
         for (MonitorReading monitor : reading.monitors()) {
             out.gauge(
                     "memphis_up",

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.export;
 
+import dev.stationmaster.metadata.DatabaseHealth;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterChoice;
 import dev.stationmaster.metadata.MetadataStatus;
@@ -24,14 +25,25 @@ final class DatabaseProbe {
     }
 
     /// @param deadLetters empty if they could not be counted in time
-    record Reading(boolean isUp, Optional<DeadLetterCounts> deadLetters) {}
+    record Reading(DatabaseHealth health, Optional<DeadLetterCounts> deadLetters) {
+        Reading(boolean isUp, Optional<DeadLetterCounts> deadLetters) {
+            this(isUp ? new DatabaseHealth(new MetadataStatus.Ready(0), Optional.empty()) : SILENT, deadLetters);
+        }
 
-    private final SharedQuery<MetadataStatus> status;
+        boolean isUp() {
+            return health.status() instanceof MetadataStatus.Ready;
+        }
+    }
+
+    private static final DatabaseHealth SILENT =
+            new DatabaseHealth(new MetadataStatus.Unavailable("no response"), Optional.empty());
+
+    private final SharedQuery<DatabaseHealth> status;
     private final SharedQuery<DeadLetterCounts> deadLetters;
 
     /// @param latency records the duration of the status query
     DatabaseProbe(MetadataStores metadata, Timer latency, Clock clock, Duration timeout) {
-        this.status = new SharedQuery<>(latency.wrap((Supplier<MetadataStatus>) metadata::status), timeout);
+        this.status = new SharedQuery<>(latency.wrap((Supplier<DatabaseHealth>) metadata::health), timeout);
         DeadLetterChoice rejected = DeadLetterChoice.ALL.ofKind(DeadLetter.Kind.SCHEMA);
         this.deadLetters = new SharedQuery<>(
                 () -> new DeadLetterCounts(
@@ -43,8 +55,6 @@ final class DatabaseProbe {
     /// Never completes exceptionally.
     CompletableFuture<Reading> read() {
         return status.run()
-                .thenCombine(
-                        deadLetters.run(),
-                        (state, counts) -> new Reading(state.orElse(null) instanceof MetadataStatus.Ready, counts));
+                .thenCombine(deadLetters.run(), (state, counts) -> new Reading(state.orElse(SILENT), counts));
     }
 }

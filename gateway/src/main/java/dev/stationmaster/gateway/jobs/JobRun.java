@@ -110,7 +110,7 @@ final class JobRun {
             try {
                 return store.save(new Hold(job.id(), holder, HOLD), step);
             } catch (MetadataException e) {
-                if (e.kind() != MetadataException.Kind.UNAVAILABLE || closing.isAsked()) {
+                if (!e.isTemporary() || closing.isAsked()) {
                     throw e;
                 }
                 closing.rest(RETRY_NANOS);

@@ -21,6 +21,7 @@ final class Obstacle {
                     case LOGIN_REFUSED, PERMISSION, TOO_LARGE, INVALID_TIMING, REFUSED -> Optional.empty();
                 };
             case MetadataException e when e.kind() == MetadataException.Kind.UNAVAILABLE -> Optional.of(METADATA);
+            case MetadataException e when e.isTemporary() -> Optional.of(METADATA + ". " + e.getMessage());
             case Refusal e when e.kind() == Refusal.Kind.UNAVAILABLE -> Optional.of(e.text());
             default -> Optional.empty();
         };
@@ -36,6 +37,8 @@ final class Obstacle {
             case BrokerException e ->
                 "The broker rejected the request: " + e.text().replaceFirst("^(nats|memphis): ", "");
             case Refusal e -> e.text();
+            case MetadataException e
+            when e.fault().isPresent() -> e.fault().get().describe();
             default -> "Unexpected error; see the gateway's log";
         };
     }

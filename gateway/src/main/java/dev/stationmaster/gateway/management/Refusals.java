@@ -4,6 +4,7 @@ import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.StepwiseChange;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.sdk.Name;
+import dev.stationmaster.metadata.DatabaseFault;
 import dev.stationmaster.metadata.MetadataException;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
@@ -57,6 +58,9 @@ final class Refusals {
         return e.kind() == MetadataException.Kind.UNAVAILABLE
                 ? new Refusal(
                         Refusal.Kind.UNAVAILABLE, e.code(), "The metadata database is unavailable; try again shortly")
-                : new Refusal(Refusal.Kind.REFUSED, e.code(), "The metadata database rejected the request");
+                : new Refusal(
+                        Refusal.Kind.REFUSED,
+                        e.code(),
+                        e.fault().map(DatabaseFault::describe).orElse("The metadata database rejected the request"));
     }
 }

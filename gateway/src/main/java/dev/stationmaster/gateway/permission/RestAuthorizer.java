@@ -48,7 +48,8 @@ public final class RestAuthorizer {
             throw new Refusal(
                     Refusal.Kind.UNAVAILABLE,
                     e.code(),
-                    "Cannot check the permissions of user " + user + " while the database is unavailable");
+                    "Cannot check the permissions of user " + user
+                            + e.fault().map(fault -> ". " + fault.text()).orElse(" while the database is unavailable"));
         }
     }
 }

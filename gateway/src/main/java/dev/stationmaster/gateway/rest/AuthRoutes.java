@@ -60,6 +60,9 @@ final class AuthRoutes {
             revocations.logOut(request.caller(Tokens.Checked.class));
             return Answers.message(200, "Logged out");
         } catch (MetadataException e) {
+            if (e.fault().isPresent()) {
+                return Answers.message(503, "Cannot log out. " + e.getMessage());
+            }
             if (e.kind() != MetadataException.Kind.UNAVAILABLE) {
                 throw e;
             }

@@ -90,11 +90,14 @@ public final class SchemaShelf implements MessageSchemas {
                     SchemaAdmin.FAULT,
                     "Cannot validate messages: version " + key.version + " of schema " + key.name + " is invalid. "
                             + Faults.words(fault));
-        } catch (MetadataException _) {
+        } catch (MetadataException e) {
             throw new Refusal(
                     Refusal.Kind.UNAVAILABLE,
                     "SM-SCHEMA-UNAVAILABLE",
-                    "Failed to load schema " + key.name + ": the metadata database is unavailable; retry shortly");
+                    "Failed to load schema " + key.name
+                            + e.fault()
+                                    .map(fault -> ". " + fault.text())
+                                    .orElse(": the metadata database is unavailable; retry shortly"));
         }
     }
 

@@ -19,7 +19,24 @@ public record ClusterReply(
         @Nullable List<Node> nodes,
         @Nullable List<Group> groups,
         @Nullable List<Integer> missing,
-        @Nullable List<DataLoss> losses) {
+        @Nullable List<DataLoss> losses,
+        @Nullable List<NodeDatabaseFault> databaseFaults) {
+
+    /// Why the database refuses a node's statements.
+    public record NodeDatabaseFault(int node, String text, String remedy) {}
+
+    /// Without `databaseFaults`, which a node of an earlier release does not send.
+    public ClusterReply(
+            @Nullable String cluster,
+            int node,
+            int metaLeader,
+            @Nullable String sync,
+            @Nullable List<Node> nodes,
+            @Nullable List<Group> groups,
+            @Nullable List<Integer> missing,
+            @Nullable List<DataLoss> losses) {
+        this(cluster, node, metaLeader, sync, nodes, groups, missing, losses, null);
+    }
 
     /// Without `losses`, which a node of an earlier release does not send.
     public ClusterReply(
@@ -299,6 +316,10 @@ public record ClusterReply(
                                 found.streams())));
         return Stream.concat(losses == null ? Stream.empty() : losses.stream(), recreated)
                 .toList();
+    }
+
+    public List<NodeDatabaseFault> databaseFaultList() {
+        return databaseFaults == null ? List.of() : databaseFaults;
     }
 
     public List<Node> nodeList() {

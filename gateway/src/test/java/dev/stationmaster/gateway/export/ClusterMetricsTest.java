@@ -49,6 +49,7 @@ class ClusterMetricsTest {
                         "memphis_cluster_nodes",
                         "memphis_exporter_series_dropped",
                         "memphis_metadata_up",
+                        "memphis_metadata_writable",
                         "memphis_problems_checked",
                         "memphis_system_info",
                         "memphis_cluster_reading_age_seconds",

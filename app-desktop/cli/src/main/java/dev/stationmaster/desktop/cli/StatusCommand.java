@@ -104,7 +104,12 @@ final class StatusCommand implements Callable<Integer> {
             if (!remote.json()) {
                 lines.forEach(Output.stdout()::println);
             }
-            return finish(cluster, cluster.state(), cluster.nodes().size(), requestAttention(() -> readAttention(api)));
+            return finish(
+                    cluster,
+                    cluster.state(),
+                    await(
+                            requestAttention(() -> readAttention(api)),
+                            cluster.nodes().size()));
         }
     }
 
@@ -133,16 +138,26 @@ final class StatusCommand implements Callable<Integer> {
             remote.report(Map.of("running", false), "No cluster is running in " + data + ".");
             return 1;
         }
-        Optional<Future<AttentionView>> attention = requestAttention(() -> {
+        Optional<Future<AttentionView>> request = requestAttention(() -> {
             try (ApiClient api = remote.connect()) {
                 return readAttention(api);
             }
         });
-        SupervisorStatus status = HealthProbe.assess(processes.get());
+        SupervisorStatus probed = HealthProbe.assess(processes.get());
+        Optional<Attention> attention = await(request, probed.nodes().size());
+        SupervisorStatus status =
+                attention.filter(StatusCommand::listsUnwritableDatabase).isPresent()
+                        ? HealthProbe.withDegradedDatabase(probed)
+                        : probed;
         if (!remote.json()) {
             print(status, Output.stdout());
         }
-        return finish(status, status.health(), status.nodes().size(), attention);
+        return finish(status, status.health(), attention);
+    }
+
+    private static boolean listsUnwritableDatabase(Attention attention) {
+        return attention.view().items().stream()
+                .anyMatch(item -> item.kind().equals(AttentionView.DATABASE_UNWRITABLE));
     }
 
     /// Runs the request in the background. Empty with `--health-only`.
@@ -158,15 +173,14 @@ final class StatusCommand implements Callable<Integer> {
     /// Prints the problems below the state, or the state as JSON with the problems in a field of its own.
     ///
     /// @return the exit code
-    private int finish(Object state, String health, int nodes, Optional<Future<AttentionView>> request)
-            throws InterruptedException {
+    private int finish(Object state, String health, Optional<Attention> listed) {
         // Building the serializers is slow, and text needs none.
         ObjectNode json =
                 remote.json() ? CommandLineMain.JSON.valueToTree(state) : CommandLineMain.JSON.createObjectNode();
         List<String> lines = new ArrayList<>();
         boolean isFine = health.equals("healthy");
-        if (request.isPresent()) {
-            Attention attention = attention(request.get(), new AttentionOutput(remote, nodes));
+        if (listed.isPresent()) {
+            Attention attention = listed.get();
             json.putPOJO("attention", attention.view());
             lines.add("");
             lines.addAll(attention.lines());
@@ -174,6 +188,12 @@ final class StatusCommand implements Callable<Integer> {
         }
         remote.report(json, lines);
         return strict && !isFine ? 1 : 0;
+    }
+
+    private Optional<Attention> await(Optional<Future<AttentionView>> request, int nodes) throws InterruptedException {
+        return request.isPresent()
+                ? Optional.of(attention(request.get(), new AttentionOutput(remote, nodes)))
+                : Optional.empty();
     }
 
     private Attention attention(Future<AttentionView> task, AttentionOutput output) throws InterruptedException {

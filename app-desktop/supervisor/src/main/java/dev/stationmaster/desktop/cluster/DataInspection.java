@@ -3,8 +3,9 @@ package dev.stationmaster.desktop.cluster;
 import dev.stationmaster.engine.boot.ClusterStorage;
 import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
+import dev.stationmaster.metadata.DatabaseFault;
+import dev.stationmaster.metadata.DatabaseHealth;
 import dev.stationmaster.metadata.MetadataConfig;
-import dev.stationmaster.metadata.MetadataStatus;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.OlderDatabase;
 import java.io.IOException;
@@ -106,9 +107,15 @@ public record DataInspection(DataDirectory data) {
     }
 
     /// Connects to the external database, or to the bundled one at its latest address.
-    public MetadataStatus databaseStatus() {
+    public DatabaseHealth databaseHealth() {
         try (MetadataStores stores = MetadataStores.connect(database())) {
-            return stores.status();
+            return stores.health();
+        }
+    }
+
+    public List<DatabaseFault> databaseWarnings() {
+        try (MetadataStores stores = MetadataStores.connect(database())) {
+            return stores.warnings();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.metadata.DatabaseHealth;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStatus;
 import java.io.DataOutputStream;
@@ -32,11 +33,17 @@ final class DatabasePing {
     }
 
     /// An external server may be behind a pooler, which responds without it, so this logs in.
-    static boolean externalResponds(DataDirectory data) {
+    ///
+    /// @return `healthy`, `degraded` if it cannot be written, or `down`
+    static String externalState(DataDirectory data) {
         try {
-            return !(new DataInspection(data).databaseStatus() instanceof MetadataStatus.Unavailable);
+            DatabaseHealth health = new DataInspection(data).databaseHealth();
+            if (health.fault().isPresent()) {
+                return "degraded";
+            }
+            return health.status() instanceof MetadataStatus.Unavailable ? "down" : "healthy";
         } catch (MetadataException _) {
-            return false;
+            return "down";
         }
     }
 }

@@ -145,10 +145,21 @@ public final class HealthProbe {
             return CompletableFuture.completedFuture(database);
         }
         return async(() -> database.port() == 0
-                        ? DatabasePing.externalResponds(new DataDirectory(Path.of(status.data())))
-                        : DatabasePing.bundledResponds(database.port(), TIMEOUT))
-                .completeOnTimeout(false, LOGIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .thenApply(responds -> responds ? database : new Service(DOWN, database.pid(), database.port()));
+                        ? DatabasePing.externalState(new DataDirectory(Path.of(status.data())))
+                        : DatabasePing.bundledResponds(database.port(), TIMEOUT) ? HEALTHY : DOWN)
+                .completeOnTimeout(DOWN, LOGIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .thenApply(state -> new Service(state, database.pid(), database.port()));
+    }
+
+    /// The assessed status of a cluster whose database cannot be written, which a ping does not show.
+    public static SupervisorStatus withDegradedDatabase(SupervisorStatus status) {
+        Service pinged = status.postgres();
+        Service database = pinged.state().equals(HEALTHY) ? new Service(DEGRADED, pinged.pid(), pinged.port()) : pinged;
+        return status.assessed(
+                overall(status.nodes(), List.of(status.gateway(), database)),
+                status.nodes(),
+                status.gateway(),
+                database);
     }
 
     static String overall(List<Node> nodes, List<Service> services) {

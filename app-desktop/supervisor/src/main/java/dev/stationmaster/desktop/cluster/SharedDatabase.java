@@ -44,6 +44,9 @@ final class SharedDatabase {
                 Database.migrate(stores, connection);
                 return;
             } catch (MetadataException failure) {
+                if (failure.fault().isPresent()) {
+                    throw failure;
+                }
                 LOG.info("Another process may be migrating the database; will retry: {}", failure.getMessage());
                 LockSupport.parkNanos(RETRY_AFTER.toNanos());
             }

@@ -1,22 +1,32 @@
 package dev.stationmaster.desktop.doctor;
 
 import dev.stationmaster.desktop.cluster.DataInspection;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
+import dev.stationmaster.metadata.DatabaseFault;
+import dev.stationmaster.metadata.DatabaseHealth;
+import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStatus;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Checks the metadata database of a local cluster.
 ///
 /// @param restart the commands that start or restart the cluster
 record DatabaseCheck(DataInspection inspection, Optional<SupervisorStatus> status, List<List<String>> restart) {
-    Finding run() {
+    /// @param problems returns the gateway's list, which has the failures that only a node sees
+    Finding run(Supplier<Optional<AttentionView>> problems) throws IOException {
         if (inspection.hasExternalDatabase()) {
-            return checkRunning(Remedy.manual(
-                    "Start the external PostgreSQL server, and check its address and credentials. The cluster reconnects by itself.",
-                    List.of()));
+            return checkRunning(
+                    problems,
+                    Remedy.manual(
+                            "Start the external PostgreSQL server, and check its address and credentials. The cluster reconnects by itself.",
+                            List.of()));
         }
         if (!inspection.data().hasDatabase()) {
             return inspection.data().hasRun()
@@ -28,7 +38,8 @@ record DatabaseCheck(DataInspection inspection, Optional<SupervisorStatus> statu
                     : Check.DATABASE.unknown("The database has not been created yet.");
         }
         if (status.isEmpty()) {
-            return Check.DATABASE.ok("The database files exist; PostgreSQL is not running.");
+            return StoppedDatabase.unwritable(inspection.postgres())
+                    .orElse(Check.DATABASE.ok("The database files exist; PostgreSQL is not running."));
         }
         String state = status.get().postgres().state();
         if (state.equals("down")) {
@@ -43,21 +54,58 @@ record DatabaseCheck(DataInspection inspection, Optional<SupervisorStatus> statu
                             "The supervisor starts it automatically. If it exits again, its log has the cause.",
                             List.of(List.of("logs", "--process", "postgres"))));
         }
-        return checkRunning(Remedy.manual("If it stays unavailable, restart the cluster.", restart));
+        return checkRunning(problems, Remedy.manual("If it stays unavailable, restart the cluster.", restart));
     }
 
-    private Finding checkRunning(Remedy ifUnavailable) {
-        MetadataStatus database = inspection.databaseStatus();
-        List<String> reports = database instanceof MetadataStatus.Ready
-                ? inspection.olderDatabaseReports(Instant.now().minus(Duration.ofDays(1)))
-                : List.of();
-        return reports.isEmpty()
-                ? evaluate(database, ifUnavailable)
+    private Finding checkRunning(Supplier<Optional<AttentionView>> problems, Remedy ifUnavailable) {
+        DatabaseHealth health;
+        try {
+            health = inspection.databaseHealth();
+        } catch (MetadataException refused) {
+            return evaluate(new MetadataStatus.Unavailable(String.valueOf(refused.getMessage())), ifUnavailable);
+        }
+        if (health.fault().isPresent()) {
+            DatabaseFault fault = health.fault().get();
+            return Check.DATABASE.failed(fault.text(), Remedy.manual(fault.remedy(), List.of()));
+        }
+        Finding schema = evaluate(health.status(), ifUnavailable);
+        if (schema.status() == Finding.Status.FAILED) {
+            return schema;
+        }
+        return status.flatMap(_ -> problems.get())
+                .flatMap(DatabaseCheck::unwritable)
+                .orElseGet(() -> withWarnings(schema));
+    }
+
+    /// The finding for a database that the gateway lists as unwritable.
+    static Optional<Finding> unwritable(AttentionView problems) {
+        return problems.items().stream()
+                .filter(item -> item.kind().equals(AttentionView.DATABASE_UNWRITABLE))
+                .findFirst()
+                .map(item -> Check.DATABASE.failed(
+                        item.text(), Remedy.manual(item.details().remedy(), List.of())));
+    }
+
+    private Finding withWarnings(Finding schema) {
+        List<String> texts = new ArrayList<>();
+        List<String> remedies = new ArrayList<>();
+        for (DatabaseFault warning : inspection.databaseWarnings()) {
+            texts.add(warning.text());
+            remedies.add(warning.remedy());
+        }
+        if (schema.isProblem()) {
+            texts.add(schema.text());
+            remedies.add(schema.remedy().text());
+        } else if (texts.addAll(inspection.olderDatabaseReports(Instant.now().minus(Duration.ofDays(1))))) {
+            remedies.add(
+                    "Repeat the changes that were made after the database was copied. This warning ends within a day.");
+        }
+        return texts.isEmpty()
+                ? schema
                 : Check.DATABASE.warning(
-                        String.join(" ", reports),
+                        String.join(" ", texts),
                         Remedy.manual(
-                                "Repeat the changes that were made after the database was copied. This warning ends within a day.",
-                                List.of()));
+                                String.join(" ", remedies), schema.remedy().commands()));
     }
 
     Finding evaluate(MetadataStatus database, Remedy ifUnavailable) {

@@ -138,7 +138,7 @@ public final class LocalDoctor {
                 case PERMISSIONS -> new PermissionCheck(inspection).run();
                 case PROCESSES -> processes();
                 case VERSION -> version();
-                case DATABASE -> new DatabaseCheck(inspection, status, restart(lastStart.command())).run();
+                case DATABASE -> new DatabaseCheck(inspection, status, restart(lastStart.command())).run(problems);
                 case NODES -> status.isPresent() ? NodeChecks.nodes(nodes(), groups) : stoppedNodes();
                 case GATEWAY -> status.map(this::gateway).orElse(check.unknown(NOT_RUNNING));
                 case REPLICAS -> status.isPresent() ? NodeChecks.replicas(nodes(), groups) : check.unknown(NOT_RUNNING);

@@ -32,7 +32,7 @@ public final class RemoteDoctor {
             case MEMORY ->
                 NodeChecks.memoryFull(nodes, List.of())
                         .orElse(ifAllReport(check, nodes, "No node reports a lack of memory."));
-            case DATABASE -> database(view);
+            case DATABASE -> problems.flatMap(DatabaseCheck::unwritable).orElseGet(() -> database(view));
             case PROBLEMS -> ProblemsCheck.of(problems);
             case NODES ->
                 nodes.isEmpty()

@@ -27,6 +27,7 @@ import dev.stationmaster.gateway.contract.UnreadExpiry;
 import dev.stationmaster.gateway.contract.UnreadRemovals;
 import dev.stationmaster.gateway.export.MetricsDisplay;
 import dev.stationmaster.gateway.notify.WebhookDisplay;
+import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.metadata.MetadataStatus;
 import dev.stationmaster.testing.ProductClasses;
 import java.io.IOException;
@@ -77,6 +78,12 @@ class ProblemDisplaysTest {
                     "database is unavailable",
                     Exemption.NONE,
                     c -> c.database = new MetadataStatus.Unavailable("timeout")),
+            new Row(
+                    "database-unwritable",
+                    "Node 2 reports: The disk is full",
+                    Exemption.NONE,
+                    c -> c.databaseFaults.add(
+                            new ClusterReply.NodeDatabaseFault(2, "The disk is full.", "Free some."))),
             new Row(
                     "dropped-messages",
                     "Exchange shop dropped 7",

@@ -54,6 +54,7 @@ final class ScriptedCluster {
     final List<RejectionsReply.Station> rejections = new ArrayList<>();
     final List<ClosedConnectionsView.Row> refused = new ArrayList<>();
     final List<String> divergedCopies = new ArrayList<>();
+    final List<ClusterReply.NodeDatabaseFault> databaseFaults = new ArrayList<>();
     MetadataStatus database = new MetadataStatus.Ready(1);
     Diagnosis billing = Diagnosis.of(Diagnosis.Kind.KEEPS_UP);
     String thirdNode = "healthy";
@@ -135,7 +136,15 @@ final class ScriptedCluster {
                 .map(id -> Map.<String, Object>of("node", id, "inSync", hasQuorum || id == 1))
                 .toList();
         Optional<ClusterReply> cluster = Optional.of(convert(
-                Map.of("nodes", nodes, "losses", losses, "groups", List.of(Map.of("id", "r3-1", "members", members))),
+                Map.of(
+                        "nodes",
+                        nodes,
+                        "losses",
+                        losses,
+                        "databaseFaults",
+                        databaseFaults,
+                        "groups",
+                        List.of(Map.of("id", "r3-1", "members", members))),
                 ClusterReply.class));
         StationsReply.Station orders = new StationsReply.Station(
                 "orders",

@@ -70,7 +70,8 @@ public final class Remedies {
             case AttentionView.QUORUM_LOST,
                     AttentionView.NODE_DOWN,
                     AttentionView.NODE_DEGRADED,
-                    AttentionView.DATABASE -> {
+                    AttentionView.DATABASE,
+                    AttentionView.DATABASE_UNWRITABLE -> {
                 if (desk.session().rights().manages()) {
                     remedies.add(open("doctor", new Place.Logs("", 0)));
                 }
