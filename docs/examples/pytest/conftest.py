@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-PROGRAM = os.environ.get("STATIONMASTER_BIN", "stationmaster")
+PROGRAM = os.environ.get("STATIONMASTER_BIN") or "stationmaster"
 
 
 class Cluster:

@@ -1,5 +1,8 @@
 package dev.stationmaster.gateway;
 
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.input.UserPaths;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +45,16 @@ public final class Environment {
         }
         wrong(name, text.get(), min + " to " + max);
         return usual;
+    }
+
+    /// Empty if the variable is not set, or is invalid.
+    Optional<Path> path(String name) {
+        try {
+            return text(name).map(text -> UserPaths.parse(text, variables));
+        } catch (InvalidInputException invalid) {
+            problems.add(name + ": " + invalid.getMessage());
+            return Optional.empty();
+        }
     }
 
     public boolean flag(String name) {

@@ -111,9 +111,10 @@ public record RestSettings(
     private static Optional<PemFiles> tls(Environment environment) {
         Optional<Path> certificate = file(environment, CERTIFICATE);
         Optional<Path> key = file(environment, KEY);
-        if (certificate.isPresent() != key.isPresent()) {
+        boolean hasCertificate = environment.text(CERTIFICATE).isPresent();
+        if (hasCertificate != environment.text(KEY).isPresent()) {
             environment.wrong(
-                    certificate.isPresent() ? KEY : CERTIFICATE,
+                    hasCertificate ? KEY : CERTIFICATE,
                     "not set",
                     "a PEM file; certificate and key must be set together");
         }
@@ -121,7 +122,7 @@ public record RestSettings(
     }
 
     private static Optional<Path> file(Environment environment, String name) {
-        Optional<Path> path = environment.text(name).map(Path::of);
+        Optional<Path> path = environment.path(name);
         path.filter(given -> !Files.isReadable(given))
                 .ifPresent(given -> environment.wrong(name, given.toString(), "a readable PEM file"));
         return path;

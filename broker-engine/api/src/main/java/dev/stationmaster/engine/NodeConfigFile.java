@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.engine.input.JsonSettings;
 import dev.stationmaster.engine.input.TextFiles;
+import dev.stationmaster.engine.input.UserPaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -210,7 +211,7 @@ public final class NodeConfigFile {
                     serverName,
                     clusterName,
                     secret,
-                    base.resolve(directory),
+                    UserPaths.resolve(base, directory),
                     host,
                     ports,
                     members,

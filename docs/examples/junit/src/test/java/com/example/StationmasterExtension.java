@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,7 +19,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * {@code @RegisterExtension}. It needs only JUnit 5, and {@code stationmaster} on the PATH or in STATIONMASTER_BIN.
  */
 public final class StationmasterExtension implements BeforeAllCallback, AfterAllCallback {
-    private static final String PROGRAM = System.getenv().getOrDefault("STATIONMASTER_BIN", "stationmaster");
+    private static final String PROGRAM = Optional.ofNullable(System.getenv("STATIONMASTER_BIN"))
+            .filter(path -> !path.isBlank())
+            .orElse("stationmaster");
 
     private final List<String> options;
     private ExtensionContext owner;

@@ -36,16 +36,24 @@ final class Programs {
 
     /// Starts something and waits for the first line that it says.
     private static Started start(Path folder, List<String> command) throws IOException {
+        return start(folder, new ProcessBuilder(command));
+    }
+
+    private static Started start(Path folder, ProcessBuilder builder) throws IOException {
         Path errors = folder.resolve("stderr");
-        ProcessBuilder builder = new ProcessBuilder(command).redirectError(errors.toFile());
+        builder.redirectError(errors.toFile());
         // Far from the settings of whoever measures.
-        builder.environment().keySet().removeAll(List.of("XDG_CONFIG_HOME", "XDG_DATA_HOME", "DISPLAY"));
+        builder.environment()
+                .keySet()
+                .removeAll(
+                        List.of("XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME", "STATIONMASTER_DATA", "DISPLAY"));
         long begun = System.nanoTime();
         Process process = builder.start();
         String line = process.inputReader().readLine();
         double seconds = (System.nanoTime() - begun) / 1e9;
         if (line == null) {
-            throw new IOException(command.getFirst() + " ended before it was ready: " + Files.readString(errors));
+            throw new IOException(
+                    builder.command().getFirst() + " ended before it was ready: " + Files.readString(errors));
         }
         return new Started(process, line, seconds);
     }
@@ -81,7 +89,9 @@ final class Programs {
         command.addAll(List.of(
                 "-Duser.home=" + folder, "-cp", System.getProperty("java.class.path"), FirstFrame.class.getName()));
         command.addAll(Arrays.asList(words));
-        return start(folder, command);
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().put("HOME", folder.toString());
+        return start(folder, builder);
     }
 
     double[] ready(int nodes) throws Exception {

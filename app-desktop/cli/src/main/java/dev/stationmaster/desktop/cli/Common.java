@@ -4,8 +4,6 @@ import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.DefaultDataDirectory;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.UserPaths;
-import dev.stationmaster.engine.input.Variables;
-import dev.stationmaster.metadata.OperatingSystem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +33,7 @@ final class Common {
                 common.json = true;
             } else if (arguments.get(i).equals("--data") && common.data == null && i + 1 < arguments.size()) {
                 String path = arguments.get(++i);
-                if (path.startsWith("-")) {
+                if (path.startsWith("-") || path.startsWith("~")) {
                     return Optional.empty();
                 }
                 try {
@@ -54,7 +52,7 @@ final class Common {
         if (data != null) {
             return new DataDirectory(data);
         }
-        DefaultDataDirectory standard = DefaultDataDirectory.of(OperatingSystem.current(), Variables.all());
+        DefaultDataDirectory standard = DefaultDataDirectory.current();
         standard.notice()
                 .filter(_ -> !HAS_PRINTED_NOTICE.getAndSet(true))
                 .ifPresent(text -> Output.stderr().printNotice(text));

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.UserPaths;
+import dev.stationmaster.engine.input.Variables;
 import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -11,7 +12,10 @@ final class PathWord implements ITypeConverter<Path> {
     @Override
     public Path convert(String word) {
         try {
-            return UserPaths.parse(word);
+            Path path = UserPaths.parse(word);
+            UserPaths.literalTildeNotice(path, Variables.all())
+                    .ifPresent(text -> Output.stderr().printNotice(text));
+            return path;
         } catch (InvalidInputException invalid) {
             throw new TypeConversionException(String.valueOf(invalid.getMessage()));
         }

@@ -43,13 +43,13 @@ final class Remote {
             names = "--tls-ca",
             paramLabel = "FILE",
             description = "CA certificate (PEM) to verify the cluster's certificate.")
-    private String authorities = "";
+    private @Nullable Path authorities;
 
     @Option(names = "--tls-cert", paramLabel = "FILE", description = "Client certificate (PEM) for mutual TLS.")
-    private String certificate = "";
+    private @Nullable Path certificate;
 
     @Option(names = "--tls-key", paramLabel = "FILE", description = "Private key (PEM) of the client certificate.")
-    private String key = "";
+    private @Nullable Path key;
 
     Remote() {
         this(new Common());
@@ -76,9 +76,9 @@ final class Remote {
         List<String> all = new ArrayList<>(List.of(arguments));
         addOption(all, "--api", api);
         addOption(all, "--user", user);
-        addOption(all, "--tls-ca", authorities);
-        addOption(all, "--tls-cert", certificate);
-        addOption(all, "--tls-key", key);
+        addOption(all, "--tls-ca", text(authorities));
+        addOption(all, "--tls-cert", text(certificate));
+        addOption(all, "--tls-key", text(key));
         return common.shellCommand(all);
     }
 
@@ -118,7 +118,11 @@ final class Remote {
     }
 
     private TlsFiles tlsFiles() {
-        return new TlsFiles(certificate, key.isEmpty() ? certificate : key, authorities);
+        return new TlsFiles(text(certificate), text(key == null ? certificate : key), text(authorities));
+    }
+
+    private static String text(@Nullable Path file) {
+        return file == null ? "" : file.toString();
     }
 
     private static ClusterException invalidAddress(String url) {

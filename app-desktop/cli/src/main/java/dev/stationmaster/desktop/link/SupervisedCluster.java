@@ -3,18 +3,15 @@ package dev.stationmaster.desktop.link;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.ClusterOptions;
 import dev.stationmaster.desktop.cluster.DataDirectory;
-import dev.stationmaster.desktop.cluster.DefaultDataDirectory;
 import dev.stationmaster.desktop.cluster.DetachedSupervisor;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
 import dev.stationmaster.desktop.cluster.NetworkChange;
 import dev.stationmaster.desktop.cluster.NetworkSettings;
 import dev.stationmaster.desktop.cluster.PortSurvey;
 import dev.stationmaster.desktop.cluster.StartedCluster;
-import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
-import dev.stationmaster.metadata.OperatingSystem;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +19,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import org.slf4j.LoggerFactory;
 
 /// The local cluster behind a supervisor of its own, which is started detached and outlives the console.
 public final class SupervisedCluster implements LocalCluster {
@@ -31,13 +27,6 @@ public final class SupervisedCluster implements LocalCluster {
     /// @param data the folder to use when the user names no other
     public SupervisedCluster(Path data) {
         this.standard = new DataDirectory(data);
-    }
-
-    /// The folder that every program of ours uses on this computer.
-    public static SupervisedCluster ofThisUser() {
-        DefaultDataDirectory standard = DefaultDataDirectory.of(OperatingSystem.current(), Variables.all());
-        standard.notice().ifPresent(LoggerFactory.getLogger(SupervisedCluster.class)::warn);
-        return new SupervisedCluster(standard.data().root());
     }
 
     @Override

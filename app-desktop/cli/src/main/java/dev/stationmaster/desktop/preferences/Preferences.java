@@ -43,8 +43,11 @@ public final class Preferences {
 
     /// The place each system keeps such a file in.
     public static Path usualFile() {
-        Map<String, String> variables = Variables.all();
-        return switch (OperatingSystem.current()) {
+        return usualFile(OperatingSystem.current(), Variables.all());
+    }
+
+    static Path usualFile(OperatingSystem system, Map<String, String> variables) {
+        return switch (system) {
             case WINDOWS -> find(variables, "APPDATA", "", "Stationmaster");
             case MACOS ->
                 UserPaths.inHome(variables, "Library/Application Support/Stationmaster/" + FILE_NAME, Files::exists);

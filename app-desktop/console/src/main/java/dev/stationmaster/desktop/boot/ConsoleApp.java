@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.boot;
 
 import dev.stationmaster.desktop.cli.ConsoleOptions;
+import dev.stationmaster.desktop.cluster.DefaultDataDirectory;
 import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.desktop.preferences.Preferences;
@@ -56,7 +57,9 @@ public final class ConsoleApp extends Application {
         LOG.info("Console {} started on Java {}", Release.current(), Runtime.version());
         FxTaskRunner timer = new FxTaskRunner();
         runner = timer;
-        LocalCluster local = SupervisedCluster.ofThisUser();
+        DefaultDataDirectory standard = DefaultDataDirectory.current();
+        LocalCluster local = new SupervisedCluster(standard.data().root());
+        standard.notice().ifPresent(LOG::warn);
         Preferences preferences = Preferences.read(Preferences.usualFile());
         ConsoleWindow content = new ConsoleWindow(
                 local,
@@ -107,7 +110,12 @@ public final class ConsoleApp extends Application {
             icon.install(frame::showMinimized);
         } else {
             frame.show();
-            content.start(ConsoleOptions.parse(getParameters().getRaw()));
+            Optional<ConsoleRequest> request =
+                    ConsoleOptions.parse(getParameters().getRaw());
+            content.start(request);
+            if (request.isEmpty()) {
+                standard.notice().ifPresent(content.desk().notices()::warn);
+            }
             timer.after(BEAT, icon::tick);
         }
         if (only != null) {

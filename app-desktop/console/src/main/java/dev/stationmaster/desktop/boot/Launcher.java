@@ -5,9 +5,12 @@ import dev.stationmaster.desktop.cli.ConsoleOptions;
 import dev.stationmaster.desktop.cli.Preloader;
 import dev.stationmaster.desktop.cli.Version;
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.cluster.DefaultDataDirectory;
 import dev.stationmaster.desktop.cluster.PackageTimes;
+import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.remote.ConsoleRequest;
 import dev.stationmaster.desktop.system.ConsoleLog;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.metadata.OperatingSystem;
 import dev.stationmaster.metadata.ProcessLog;
 import java.io.IOException;
@@ -71,6 +74,7 @@ public final class Launcher {
             normalized = ConsoleOptions.parse(arguments)
                     .map(ConsoleRequest::arguments)
                     .orElse(arguments);
+            checkPathVariables();
         } catch (ClusterException usage) {
             System.err.println("stationmaster: " + usage.text());
             return usage.exitCode();
@@ -91,6 +95,17 @@ public final class Launcher {
                     + (hasLog ? " See " + ConsoleLog.file() + "." : "")
                     + " To start a cluster without the console, run: stationmaster up");
             return 1;
+        }
+    }
+
+    /// Reads the variables before JavaFX starts, which would report an invalid one with a stack trace.
+    private static void checkPathVariables() {
+        try {
+            DefaultDataDirectory.current();
+            Preferences.usualFile();
+            ConsoleLog.file();
+        } catch (InvalidInputException invalid) {
+            throw ClusterException.wrongUsage(String.valueOf(invalid.getMessage()));
         }
     }
 

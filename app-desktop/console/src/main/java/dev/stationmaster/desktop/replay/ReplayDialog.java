@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.replay;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.TypedPath;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.export.StationImport;
 import dev.stationmaster.desktop.i18n.Figures;
@@ -17,7 +18,6 @@ import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.ReplayRequest;
 import dev.stationmaster.gateway.contract.StationsView;
 import java.io.File;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -214,9 +214,9 @@ public final class ReplayDialog {
                 runPreview(_ -> StationName.inText(
                         cluster.replays().start(request.get().asDryRun()).note()));
             } else if (request.isPresent() && !file.getText().isBlank()) {
-                previewFile(Path.of(file.getText().strip()), request.get());
+                previewFile(TypedPath.parse(file.getText()), request.get());
             }
-        } catch (InvalidInputException | InvalidPathException invalid) {
+        } catch (InvalidInputException invalid) {
             showProblem(invalid);
         }
     }
@@ -264,7 +264,7 @@ public final class ReplayDialog {
     }
 
     private void start() {
-        Path path = input.source() == null ? Path.of(file.getText().strip()) : null;
+        Path path = input.source() == null ? TypedPath.parse(file.getText()) : null;
         request().ifPresent(request -> {
             desk.dialogs().close();
             new ReplayRun(desk, cluster.replays()).start(request, path);

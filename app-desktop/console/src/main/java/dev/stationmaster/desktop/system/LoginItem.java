@@ -20,11 +20,14 @@ public interface LoginItem {
     /// Empty if this process belongs to neither a package nor a checkout.
     static Optional<LoginItem> ofThisUser(String argument) {
         Path home = UserPaths.home();
-        Path config = Variables.path(Variables.all(), "XDG_CONFIG_HOME").orElse(home.resolve(".config"));
         return LauncherPath.ofThisProcess().map(launcher -> switch (OperatingSystem.current()) {
             case WINDOWS -> new RunKey(launcher, argument);
             case MACOS -> new LaunchAgent(home, launcher, argument);
-            case LINUX -> new AutostartEntry(config, launcher, argument);
+            case LINUX ->
+                new AutostartEntry(
+                        Variables.path(Variables.all(), "XDG_CONFIG_HOME").orElse(home.resolve(".config")),
+                        launcher,
+                        argument);
         });
     }
 }

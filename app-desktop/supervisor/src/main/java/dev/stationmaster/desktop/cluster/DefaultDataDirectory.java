@@ -10,8 +10,13 @@ import java.util.Optional;
 
 /// The data directory of a command without `--data`.
 ///
-/// @param notice for the user, if the directory is not where `HOME` suggests
+/// @param notice for the user, if the directory is not where the variables suggest
 public record DefaultDataDirectory(DataDirectory data, Optional<String> notice) {
+    /// As [#of], for this process.
+    public static DefaultDataDirectory current() {
+        return of(OperatingSystem.current(), Variables.all());
+    }
+
     /// That of [DataDirectory#VARIABLE], or else the user's own.
     ///
     /// @throws ClusterException if a variable is not a usable path
@@ -19,7 +24,8 @@ public record DefaultDataDirectory(DataDirectory data, Optional<String> notice) 
         try {
             return Variables.path(variables, DataDirectory.VARIABLE)
                     .or(() -> namedBySystem(system, variables))
-                    .map(root -> new DefaultDataDirectory(new DataDirectory(root), Optional.empty()))
+                    .map(root -> new DefaultDataDirectory(
+                            new DataDirectory(root), UserPaths.literalTildeNotice(root, variables)))
                     .orElseGet(() -> inHome(system, variables));
         } catch (InvalidInputException invalid) {
             throw ClusterException.wrongUsage(String.valueOf(invalid.getMessage()));

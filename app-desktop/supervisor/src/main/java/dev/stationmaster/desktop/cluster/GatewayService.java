@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.JsonSettings;
+import dev.stationmaster.engine.input.UserPaths;
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.boot.GatewayMain;
 import dev.stationmaster.metadata.DirectoryKind;
@@ -26,7 +27,7 @@ public final class GatewayService {
         GatewayConfig config;
         try {
             file = JsonSettings.read(configFile, GatewayFile.class);
-            directory = data.orElseGet(() -> base.resolve(file.directory()));
+            directory = data.orElseGet(() -> UserPaths.resolve(base, file.directory()));
             config = file.toConfig(base, directory);
         } catch (InvalidInputException | GatewayConfig.InvalidConfigException invalid) {
             throw new ClusterException(

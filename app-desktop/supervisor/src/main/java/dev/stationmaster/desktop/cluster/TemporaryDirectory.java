@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cluster;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.metadata.DirectoryKind;
 import dev.stationmaster.metadata.EmbeddedDatabase;
@@ -56,10 +57,16 @@ public final class TemporaryDirectory {
     }
 
     /// Names a new directory in `TMPDIR`, or in the system's temporary directory, without creating it.
+    ///
+    /// @throws ClusterException if `TMPDIR` is not a usable path
     public static DataDirectory choose(Map<String, String> environment) {
-        Path parent =
-                Variables.path(environment, "TMPDIR").orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir")));
-        return new DataDirectory(parent.resolve(PREFIX + ClusterIdentity.randomHex(5)));
+        try {
+            Path parent = Variables.path(environment, "TMPDIR")
+                    .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir")));
+            return new DataDirectory(parent.resolve(PREFIX + ClusterIdentity.randomHex(5)));
+        } catch (InvalidInputException invalid) {
+            throw ClusterException.wrongUsage(String.valueOf(invalid.getMessage()));
+        }
     }
 
     /// False in any other process than its supervisor: an ordinary cluster may be started on what was left or copied.

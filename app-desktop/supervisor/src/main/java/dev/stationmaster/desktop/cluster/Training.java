@@ -143,7 +143,10 @@ final class Training {
                 "-Dglass.platform=Headless",
                 "-Dprism.order=sw");
         try {
-            execute("the console", command, api, password);
+            command.addAll(List.of(api, password));
+            ProcessBuilder builder = JavaCommand.builder(command);
+            builder.environment().put("HOME", directory.scratch().toString());
+            execute("the console", builder);
         } catch (IOException failure) {
             LOG.warn("The console gets no AOT cache: {}", failure.getMessage());
             Files.deleteIfExists(directory.recordingInProgress(StartupCache.CONSOLE));
@@ -154,8 +157,11 @@ final class Training {
     private void execute(String step, List<String> command, String... arguments)
             throws IOException, InterruptedException {
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = JavaCommand.builder(command)
-                .redirectErrorStream(true)
+        execute(step, JavaCommand.builder(command));
+    }
+
+    private void execute(String step, ProcessBuilder builder) throws IOException, InterruptedException {
+        builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.log().toFile()));
         Process process = builder.start();
         try {

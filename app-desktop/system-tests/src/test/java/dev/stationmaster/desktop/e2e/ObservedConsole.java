@@ -35,6 +35,11 @@ final class ObservedConsole implements AutoCloseable {
     private final Path output;
 
     ObservedConsole(Path home, String... arguments) throws IOException {
+        this(home, home, arguments);
+    }
+
+    /// @param accountHome the home directory that the system has for the user, as opposed to `HOME`
+    ObservedConsole(Path home, Path accountHome, String... arguments) throws IOException {
         output = Files.createTempFile(home, "console", ".log");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -44,14 +49,17 @@ final class ObservedConsole implements AutoCloseable {
                 "-Dprism.order=sw",
                 "-Dstdout.encoding=UTF-8",
                 "--enable-native-access=ALL-UNNAMED",
-                "-Duser.home=" + home,
+                "-Duser.home=" + accountHome,
                 "-cp",
                 System.getProperty("java.class.path"),
                 ObservedConsole.class.getName()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-        builder.environment().keySet().removeAll(Set.of("XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME"));
+        builder.environment()
+                .keySet()
+                .removeAll(Set.of("XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME", "STATIONMASTER_DATA"));
+        builder.environment().put("HOME", home.toString());
         process = builder.start();
     }
 
@@ -114,6 +122,14 @@ final class ObservedConsole implements AutoCloseable {
                                 .lines()
                                 .reduce("", (_, last) -> last))
                         .contains(texts));
+    }
+
+    /// Waits until any report contains the text, such as that of a notice that disappears.
+    void awaitEverShown(String text) {
+        await().pollInterval(Duration.ofMillis(500))
+                .atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> assertThat(new String(Files.readAllBytes(output), StandardCharsets.UTF_8).lines())
+                        .anyMatch(line -> line.startsWith("restored|") && line.contains(text)));
     }
 
     int awaitExit() throws InterruptedException {

@@ -26,7 +26,7 @@ class TestFixtureExamplesTest {
 
     @Test
     void theJunitExamplePasses() throws IOException {
-        assertThat(run(Checkout.path("docs/examples/junit/"), "mvn -B -ntp test"))
+        assertThat(run(Checkout.path("docs/examples/junit/"), "STATIONMASTER_BIN= mvn -B -ntp test"))
                 .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
     }
 

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.contract;
 
+import dev.stationmaster.engine.input.UserPaths;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -29,13 +30,15 @@ public record TlsFiles(String certificate, String key, String trusted) {
                 .toList();
     }
 
-    /// The same files, with relative paths starting from `directory`.
+    /// The same files, with `~` expanded and relative paths starting from `directory`.
+    ///
+    /// @throws dev.stationmaster.engine.input.InvalidInputException if a path is invalid
     public TlsFiles resolvedIn(Path directory) {
         return new TlsFiles(resolve(directory, certificate), resolve(directory, key), resolve(directory, trusted));
     }
 
     private static String resolve(Path directory, String file) {
-        return file.isEmpty() ? "" : directory.resolve(file).toString();
+        return file.isEmpty() ? "" : UserPaths.resolve(directory, file).toString();
     }
 
     public Optional<Path> trustedPath() {

@@ -6,7 +6,7 @@ import dev.stationmaster.engine.config.ConfigValue.Items;
 import dev.stationmaster.engine.config.ConfigValue.Scalar;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.TextFiles;
-import java.nio.file.InvalidPathException;
+import dev.stationmaster.engine.input.UserPaths;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -213,9 +213,9 @@ final class ConfigParser {
         Path file;
         String text;
         try {
-            file = in.location().file().resolveSibling(name);
+            file = UserPaths.resolve(in.location().file().resolveSibling(""), name);
             text = TextFiles.read(file, BYTES_MAX);
-        } catch (InvalidInputException | InvalidPathException e) {
+        } catch (InvalidInputException e) {
             throw in.error("include failed: " + e.getMessage());
         }
         requireAtMost(in, "characters (counting included files)", characters + text.length(), BYTES_MAX);

@@ -7,7 +7,7 @@ import dev.stationmaster.engine.config.ConfigValue.Scalar;
 import dev.stationmaster.engine.input.Durations;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.Sizes;
-import java.nio.file.InvalidPathException;
+import dev.stationmaster.engine.input.UserPaths;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,9 +92,10 @@ final class Setting {
     /// Empty if absent or `""`.
     Optional<Path> path() {
         try {
-            return Optional.of(text()).filter(text -> !text.isEmpty()).map(Path::of);
-        } catch (InvalidPathException _) {
-            return invalid("a file path");
+            return Optional.of(text()).filter(text -> !text.isEmpty()).map(UserPaths::parse);
+        } catch (InvalidInputException e) {
+            error("is invalid: " + e.getMessage());
+            return Optional.empty();
         }
     }
 

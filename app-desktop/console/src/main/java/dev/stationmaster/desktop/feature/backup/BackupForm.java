@@ -3,9 +3,11 @@ package dev.stationmaster.desktop.feature.backup;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.TypedPath;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.input.UserPaths;
 import java.io.File;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -39,8 +41,7 @@ final class BackupForm {
 
     BackupForm(Desk desk) {
         this.desk = desk;
-        String fallback =
-                Path.of(System.getProperty("user.home", "."), DEFAULT_NAME).toString();
+        String fallback = UserPaths.home().resolve(DEFAULT_NAME).toString();
         path.setId("backup-path");
         path.setAccessibleText(t("backup.path"));
         path.setText(desk.preferences().get(LAST_FILE, fallback));
@@ -84,11 +85,11 @@ final class BackupForm {
     /// Empty, with a problem shown, if the text is not a file name.
     Optional<Path> file() {
         try {
-            Path file = Path.of(path.getText().strip()).toAbsolutePath();
+            Path file = TypedPath.parse(path.getText());
             desk.preferences().put(LAST_FILE, file.toString());
             return Optional.of(file);
-        } catch (InvalidPathException e) {
-            showProblem(t("export.wrong", e.getReason()));
+        } catch (InvalidInputException e) {
+            showProblem(String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }

@@ -3,11 +3,12 @@ package dev.stationmaster.desktop.feature.buckets;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.TypedPath;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.Problem;
+import dev.stationmaster.engine.input.InvalidInputException;
 import java.io.File;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,14 +79,10 @@ final class BucketForm {
 
     /// Empty, with a problem shown, if the text is not a path.
     Optional<Path> path(TextField field) {
-        if (field.getText().isBlank()) {
-            showProblem(t("buckets.file.required"));
-            return Optional.empty();
-        }
         try {
-            return Optional.of(Path.of(field.getText().strip()).toAbsolutePath());
-        } catch (InvalidPathException e) {
-            showProblem(t("export.wrong", e.getReason()));
+            return Optional.of(TypedPath.parse(field.getText()));
+        } catch (InvalidInputException e) {
+            showProblem(String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }

@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.BucketLink;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.BackgroundTask;
+import dev.stationmaster.engine.input.UserPaths;
 import dev.stationmaster.gateway.contract.ObjectsView.StoredObject;
 import java.io.File;
 import java.nio.file.Files;
@@ -87,7 +88,8 @@ record ObjectActions(Desk desk, ObjectsModel model) {
     }
 
     private void showDownload(StoredObject object) {
-        String directory = desk.preferences().get(DOWNLOAD_DIRECTORY, System.getProperty("user.home", "."));
+        String directory =
+                desk.preferences().get(DOWNLOAD_DIRECTORY, UserPaths.home().toString());
         String fileName = SafeFileName.of(object.name());
         BucketForm form = new BucketForm(desk, t("objects.download.text"));
         TextField file = form.addFile(directory + File.separator + fileName, (chooser, window) -> {

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.buckets;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.stationmaster.desktop.control.TypedPath;
 import dev.stationmaster.desktop.i18n.Figures;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ enum ValueFormat {
     }
 
     private static byte[] read(String path) {
-        Path file = Path.of(path.strip());
+        Path file = TypedPath.parse(path);
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(t("buckets.file.missing", file));
         }

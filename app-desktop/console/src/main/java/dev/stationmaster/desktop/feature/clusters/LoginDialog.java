@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.clusters;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.TypedPath;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.LoginResult;
 import dev.stationmaster.desktop.link.ServerCertificate;
@@ -10,6 +11,7 @@ import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.remote.KnownCluster;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.engine.contract.TlsFiles;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.util.Locale;
 import javafx.scene.Node;
@@ -126,15 +128,21 @@ public final class LoginDialog {
     }
 
     private void retry() {
-        String certificateFile = certificate.getText().strip();
-        String keyFile =
-                key.getText().isBlank() ? certificateFile : key.getText().strip();
-        TlsFiles tls =
-                new TlsFiles(certificateFile, keyFile, authority.getText().strip());
+        TlsFiles tls;
+        try {
+            tls = new TlsFiles(file(certificate), file(key.getText().isBlank() ? certificate : key), file(authority));
+        } catch (InvalidInputException invalid) {
+            showProblem(String.valueOf(invalid.getMessage()));
+            return;
+        }
         KnownCluster.Remote.parseAddress(address.getText())
                 .ifPresentOrElse(
                         api -> logIn(new KnownCluster.Remote(api, user.getText().strip(), tls)),
                         () -> showProblem(t("remote.address.invalid", address.getText())));
+    }
+
+    private static String file(TextField field) {
+        return field.getText().isBlank() ? "" : TypedPath.parse(field.getText()).toString();
     }
 
     private void logIn(KnownCluster.Remote cluster) {

@@ -5,12 +5,14 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.control.TypedPath;
 import dev.stationmaster.desktop.doctor.DiagnosticsBundle;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.system.ConsoleLog;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.Problem;
+import dev.stationmaster.engine.input.UserPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,8 +39,7 @@ final class DiagnosticsDialog {
                                 t("diagnostics.column.size"), 90, entry -> Figures.bytes(entry.bytes()), "figure")));
         files.getItems().setAll(bundle.entries());
         files.setPrefSize(WIDTH, 290);
-        TextField path =
-                new TextField(Path.of(System.getProperty("user.home"), fileName).toString());
+        TextField path = new TextField(UserPaths.home().resolve(fileName).toString());
         path.setId("diagnostics-file");
         path.setAccessibleText(t("diagnostics.file"));
         Label problem = Labels.paragraph("", "tone-text-bad");
@@ -56,7 +57,7 @@ final class DiagnosticsDialog {
 
         Button save = Labels.button("dialog-act", t("diagnostics.save"), () -> {}, "main");
         save.setOnAction(_ -> {
-            String typed = path.getText().strip();
+            String typed = path.getText();
             save.setDisable(true);
             desk.runner()
                     .run(BackgroundTask.quiet("save diagnostics", _ -> save(bundle, typed))
@@ -79,7 +80,7 @@ final class DiagnosticsDialog {
     }
 
     private static Path save(DiagnosticsBundle bundle, String typed) throws IOException {
-        Path file = Path.of(typed).toAbsolutePath();
+        Path file = TypedPath.parse(typed);
         if (Files.exists(file)) {
             throw new IOException(t("diagnostics.exists", file));
         }

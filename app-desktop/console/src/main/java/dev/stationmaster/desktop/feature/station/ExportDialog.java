@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.TypedPath;
 import dev.stationmaster.desktop.export.ExportFormat;
 import dev.stationmaster.desktop.export.StationExport;
 import dev.stationmaster.desktop.i18n.Figures;
@@ -15,6 +16,8 @@ import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Actions;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.BackgroundTask;
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.input.UserPaths;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -96,7 +99,7 @@ final class ExportDialog {
         path.setAccessibleText(t("export.path"));
         path.setPrefColumnCount(44);
         HBox.setHgrow(path, Priority.ALWAYS);
-        Path folder = Path.of(desk.preferences().get(FOLDER, System.getProperty("user.home", ".")));
+        Path folder = Path.of(desk.preferences().get(FOLDER, UserPaths.home().toString()));
         Label problem = Labels.paragraph("", "tone-text-warn", "small");
         problem.setId("export-problem");
         Label command = Labels.paragraph("", "mono", "tone-text-accent");
@@ -179,9 +182,9 @@ final class ExportDialog {
         boolean isWarned = !problem.getText().isEmpty();
         Path file;
         try {
-            file = Path.of(typed.strip()).toAbsolutePath();
-        } catch (InvalidPathException wrong) {
-            problem.setText(t("export.wrong", wrong.getReason()));
+            file = TypedPath.parse(typed);
+        } catch (InvalidInputException wrong) {
+            problem.setText(String.valueOf(wrong.getMessage()));
             return;
         }
         desk.runner()
