@@ -105,6 +105,11 @@ public final class FakeBrokers implements Brokers {
     final List<String> letterAcks = new CopyOnWriteArrayList<>();
     /// What the leader of a stream has on record of its deliveries.
     final Map<String, Function<DeliveryEvents, DeliveryEvents.Page>> records = new ConcurrentHashMap<>();
+    /// How long each publish would wait for its ack.
+    final List<Duration> publishTimeouts = new CopyOnWriteArrayList<>();
+    /// How long each pull request would wait for messages.
+    final List<Duration> pullWaits = new CopyOnWriteArrayList<>();
+
     volatile boolean down;
     /// Only the requests that a node answers from its own copy succeed.
     volatile boolean hasNoQuorum;
@@ -632,6 +637,7 @@ public final class FakeBrokers implements Brokers {
 
         @Override
         public CompletableFuture<PubAck> publish(Outgoing message, Duration timeout) {
+            publishTimeouts.add(timeout);
             try {
                 checkUp();
                 long size = message.payload().length
@@ -699,6 +705,7 @@ public final class FakeBrokers implements Brokers {
         }
 
         private List<Delivery> await(Pull pull) throws InterruptedException {
+            pullWaits.add(pull.expires());
             checkUp();
             boolean early = !pull.expires().isZero() && earlyEnds.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
             long end = System.nanoTime() + (early ? 0 : pull.expires().toNanos());

@@ -78,6 +78,38 @@ class RestSettingsTest {
         }
     }
 
+    @Test
+    void requestsWaitForTheBrokerNoLongerThanIsSet() throws IOException {
+        Map<String, String> environment =
+                Map.of("REST_GW_ACK_TIMEOUT_MS", "77000", "REST_GW_CONSUME_WAIT_MAX_MS", "200");
+        try (RunningGateway gateway = new RunningGateway(environment)) {
+            String token = gateway.token("root");
+            assertThat(produce(gateway, token)).isEqualTo(200);
+            assertThat(gateway.brokers.publishTimeouts).containsExactly(Duration.ofSeconds(77));
+
+            String[] headers = {"Authorization", "Bearer " + token, "Content-Type", "application/json"};
+            String body = "{\"consumer_name\":\"c\",\"batch_max_wait_time_ms\":5000}";
+            assertThat(post(gateway.rest() + "/stations/empty/consume/batch", body, headers)
+                            .statusCode())
+                    .isEqualTo(200);
+            assertThat(gateway.brokers.pullWaits).isNotEmpty().allMatch(wait -> wait.toMillis() <= 200);
+        }
+    }
+
+    @Test
+    void refreshTokensOfAGatewayWithTheSameSecretAreAccepted() throws IOException {
+        String old = JWT.create()
+                .withClaim("username", "root")
+                .withClaim("password", "memphis")
+                .withExpiresAt(Instant.now().plusSeconds(600))
+                .sign(Algorithm.HMAC256("of the old gateway"));
+        try (RunningGateway gateway = new RunningGateway(Map.of("REFRESH_JWT_SECRET", "of the old gateway"))) {
+            String body = "{\"jwt_refresh_token\":\"" + old + "\"}";
+            assertThat(post(gateway.rest() + "/auth/refreshToken", body, JSON).statusCode())
+                    .isEqualTo(200);
+        }
+    }
+
     /// The first gateways gave them to anybody who knew the brokers' token.
     @Test
     void aTokenThatNamesNobodyMayProduceWhereThatIsWanted() throws IOException {

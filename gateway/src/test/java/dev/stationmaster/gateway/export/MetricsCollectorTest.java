@@ -54,7 +54,7 @@ class MetricsCollectorTest {
                         Json.mapper().readTree(connz)));
     }
 
-    private static ClusterReading reading(StationFigures... stations) {
+    static ClusterReading reading(StationFigures... stations) {
         return new ClusterReading(
                 ExporterPage.picture(CLUSTER, ExporterPage.CURRENT, List.of(stations)),
                 DATABASE,

@@ -3,6 +3,8 @@ package dev.stationmaster.desktop.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.desktop.cluster.DataDirectory;
+import dev.stationmaster.desktop.remote.KnownCluster;
+import dev.stationmaster.engine.input.UserPaths;
 import dev.stationmaster.testing.IntegrationTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,6 +36,27 @@ class CommandLineTest {
         assertThat(UpCommand.firstPassword(data, environment)).contains("Secret1!");
         Files.writeString(directory.resolve("secrets.json"), "{}");
         assertThat(UpCommand.firstPassword(data, environment)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--tls-ca", "--tls-cert", "--tls-key"})
+    void aClientsTlsFileIsReadAsAPath(String option) {
+        KnownCluster cluster = ConsoleOptions.parse(List.of("--api", "https://127.0.0.1:1", option + "=~/x.pem"))
+                .orElseThrow()
+                .cluster();
+        assertThat(cluster.options())
+                .containsSequence(option, UserPaths.home().resolve("x.pem").toString());
+
+        assertThat(run(new String[] {"station", "ls", "--data", directory.toString(), option, ""}))
+                .isEqualTo(2);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains(option, "the path is empty");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"up --tls-cert", "up --tls-key", "up --tls-ca", "exchange send orders --file"})
+    void aPathInAnotherUsersHomeIsRefused(String command) {
+        assertThat(run(command + "=~bob/x --data " + directory)).isEqualTo(2);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("only ~ is expanded");
     }
 
     @ParameterizedTest

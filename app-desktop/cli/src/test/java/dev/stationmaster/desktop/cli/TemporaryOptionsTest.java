@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stationmaster.metadata.OperatingSystem;
 import java.io.ByteArrayOutputStream;
@@ -42,6 +43,14 @@ class TemporaryOptionsTest {
         assertThat(run("up", "--data", directory.toString(), "--definitions", "x.json"))
                 .isEqualTo(2);
         assertThat(err.toString(UTF_8)).contains("--definitions requires --temporary");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aCommandIsFoundOnThePath() throws IOException {
+        Files.createFile(directory.resolve("mine"));
+        assertThatThrownBy(() -> UserProgram.find(List.of("mine"), Map.of("PATH", directory.toString())))
+                .hasMessageContaining(directory.resolve("mine") + " is not executable");
     }
 
     @Test

@@ -2,14 +2,17 @@ package dev.stationmaster.desktop.preferences;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.metadata.OperatingSystem;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PreferencesTest {
@@ -31,5 +34,12 @@ class PreferencesTest {
             grown.setLength((16 << 20) + 1);
         }
         assertThat(Preferences.read(file).get("tone", "default")).isEqualTo("default");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LINUX, XDG_CONFIG_HOME, stationmaster", "WINDOWS, APPDATA, Stationmaster"})
+    void theSystemsVariableNamesTheDirectory(OperatingSystem system, String variable, String name) {
+        assertThat(Preferences.usualFile(system, Map.of(variable, "/settings")))
+                .hasParentRaw(Path.of("/settings", name));
     }
 }

@@ -31,6 +31,21 @@ class DetachedSupervisorTest {
         assertThat(environment(data, Optional.empty())).containsEntry(VARIABLE, INHERITED);
     }
 
+    @Test
+    void anEmptyTokenIsPassedAsAnArgumentAndRemovesTheSavedOne(@TempDir Path directory) {
+        DataDirectory data = new DataDirectory(directory);
+        data.create();
+        ClusterOptions withToken =
+                ClusterOptions.builder(data).token(Optional.of("letmein")).build();
+        ClusterOptions removing =
+                ClusterOptions.builder(data).token(Optional.of("")).build();
+
+        assertThat(DetachedSupervisor.words(withToken, "--mode")).doesNotContain("letmein");
+        assertThat(DetachedSupervisor.words(removing, "--mode")).containsSequence("--token", "");
+        assertThat(Secrets.loadOrMake(withToken).connectionToken()).isEqualTo("letmein");
+        assertThat(Secrets.loadOrMake(removing).connectionToken()).isEmpty();
+    }
+
     private static Map<String, String> environment(DataDirectory data, Optional<String> url) {
         Map<String, String> environment = new HashMap<>(Map.of(VARIABLE, INHERITED));
         DetachedSupervisor.updateEnvironment(

@@ -24,6 +24,18 @@ class TemporaryDirectoryTest {
     }
 
     @Test
+    void tmpdirNamesTheParent() {
+        assertThat(TemporaryDirectory.choose(Map.of("TMPDIR", parent.toString()))
+                        .root())
+                .hasParentRaw(parent);
+        assertThat(TemporaryDirectory.choose(Map.of("TMPDIR", "")).root())
+                .hasParentRaw(Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath());
+        assertThatThrownBy(() -> TemporaryDirectory.choose(Map.of("TMPDIR", "~bob/tmp")))
+                .isInstanceOf(ClusterException.class)
+                .hasMessageContaining("Invalid TMPDIR");
+    }
+
+    @Test
     void onlyAbandonedDirectoriesAreRemoved() throws IOException {
         DataDirectory abandoned = abandoned();
         DataDirectory running = choose();

@@ -35,7 +35,7 @@ class ManualReferencesTest {
     private static final Pattern VARIABLE = Pattern.compile("\\b(?:STATIONMASTER|REST_GW)_[A-Z_]*[A-Z]");
     private static final Pattern PAGE_REFERENCE = Pattern.compile("[\\w./-]*\\w\\.md\\b(?:#[a-z0-9-]+)?");
 
-    /// Options of `./verify`, `./bench`, apt and curl that the manual mentions by themselves.
+    /// Options of `./verify`, `./bench`, Java, apt and curl that the manual mentions by themselves.
     private static final Set<String> OPTIONS_OF_OTHER_PROGRAMS = Set.of(
             "--long",
             "--seed",
@@ -47,6 +47,7 @@ class ManualReferencesTest {
             "--scale",
             "--seconds",
             "--no-install-recommends",
+            "--add-opens",
             "--cacert",
             "--cert");
 
