@@ -64,6 +64,8 @@ class RefusedLoginTest {
                 }
                 connect = line;
                 if (letsIn) {
+                    // The client ignores a PONG that precedes its PING.
+                    in.readLine();
                     say(client, "PONG");
                     revoked.await();
                     say(client, "-ERR 'User Authentication Revoked'");

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -41,15 +42,32 @@ final class Remote {
 
     @Option(
             names = "--tls-ca",
+            converter = OptionalFile.class,
             paramLabel = "FILE",
             description = "CA certificate (PEM) to verify the cluster's certificate.")
-    private @Nullable Path authorities;
+    private String authorities = "";
 
-    @Option(names = "--tls-cert", paramLabel = "FILE", description = "Client certificate (PEM) for mutual TLS.")
-    private @Nullable Path certificate;
+    @Option(
+            names = "--tls-cert",
+            converter = OptionalFile.class,
+            paramLabel = "FILE",
+            description = "Client certificate (PEM) for mutual TLS.")
+    private String certificate = "";
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "Private key (PEM) of the client certificate.")
-    private @Nullable Path key;
+    @Option(
+            names = "--tls-key",
+            converter = OptionalFile.class,
+            paramLabel = "FILE",
+            description = "Private key (PEM) of the client certificate.")
+    private String key = "";
+
+    /// An empty value names no file, as when the option is left out.
+    static final class OptionalFile implements ITypeConverter<String> {
+        @Override
+        public String convert(String value) {
+            return value.isEmpty() ? "" : new PathWord().convert(value).toString();
+        }
+    }
 
     Remote() {
         this(new Common());
@@ -76,9 +94,9 @@ final class Remote {
         List<String> all = new ArrayList<>(List.of(arguments));
         addOption(all, "--api", api);
         addOption(all, "--user", user);
-        addOption(all, "--tls-ca", text(authorities));
-        addOption(all, "--tls-cert", text(certificate));
-        addOption(all, "--tls-key", text(key));
+        addOption(all, "--tls-ca", authorities);
+        addOption(all, "--tls-cert", certificate);
+        addOption(all, "--tls-key", key);
         return common.shellCommand(all);
     }
 
@@ -118,11 +136,7 @@ final class Remote {
     }
 
     private TlsFiles tlsFiles() {
-        return new TlsFiles(text(certificate), text(key == null ? certificate : key), text(authorities));
-    }
-
-    private static String text(@Nullable Path file) {
-        return file == null ? "" : file.toString();
+        return new TlsFiles(certificate, key.isEmpty() ? certificate : key, authorities);
     }
 
     private static ClusterException invalidAddress(String url) {

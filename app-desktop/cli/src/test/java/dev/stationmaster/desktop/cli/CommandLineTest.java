@@ -47,9 +47,11 @@ class CommandLineTest {
         assertThat(cluster.options())
                 .containsSequence(option, UserPaths.home().resolve("x.pem").toString());
 
-        assertThat(run(new String[] {"station", "ls", "--data", directory.toString(), option, ""}))
-                .isEqualTo(2);
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains(option, "the path is empty");
+        assertThat(ConsoleOptions.parse(List.of("--api", "https://127.0.0.1:1", option, ""))
+                        .orElseThrow()
+                        .cluster()
+                        .options())
+                .doesNotContain(option);
     }
 
     @ParameterizedTest

@@ -112,7 +112,7 @@ public enum ProductVariable {
             Section.METRICS,
             "STATIONMASTER_OTLP_ENDPOINT",
             "",
-            "URL of an [OTLP/HTTP receiver](../monitoring.md#opentelemetry); the default path is `/v1/metrics`",
+            "URL of an [OTLP/HTTP receiver](../monitoring.md#opentelemetry); a path that is empty or ends in `/` or `/otlp` gets `/v1/metrics`",
             "ClusterVariablesTest.aStartUsesTheVariablesAndALaterOneTreatsEmptyOnesAsUnset"),
     OTLP_INTERVAL(
             Section.METRICS,
