@@ -13,9 +13,9 @@ public final class ForeignEntriesException extends IOException {
     private static final int NAMES_SHOWN = 8;
 
     ForeignEntriesException(Path directory, List<String> names) {
-        super(
-                directory + " was not created by Stationmaster and contains " + describe(names)
-                        + ", which Stationmaster would use for its own data. Nothing was changed; use a new or empty directory");
+        super(directory + " was not created by Stationmaster and contains " + describe(names)
+                + ", which Stationmaster would use for its own data. Nothing was changed; use another directory, or move"
+                + (names.size() == 1 ? " that entry" : " those entries") + " away");
     }
 
     private static String describe(List<String> names) {

@@ -51,6 +51,16 @@ final class DatabaseDump {
 
     private DatabaseDump() {}
 
+    /// Whether the file begins like a dump, so that it is not the user's own file of that name.
+    static boolean isDump(Path file) {
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
+            ZipEntry first = zip.getNextEntry();
+            return first != null && first.getName().equals(MANIFEST);
+        } catch (IOException | IllegalArgumentException _) {
+            return false;
+        }
+    }
+
     /// Creates the file and fsyncs it. Nothing else may write to the database meanwhile.
     static void write(MetadataConfig database, Path file) throws IOException, SQLException {
         Files.deleteIfExists(file);

@@ -52,15 +52,15 @@ final class DatabaseFiles {
         }
     }
 
-    private static void removeIfEmpty(Path data) throws IOException {
+    static void removeIfEmpty(Path data) throws IOException {
         try {
             if (Files.isDirectory(data)) {
                 Files.delete(data);
             } else if (Files.exists(data)) {
-                throw new IOException("it is not a directory; move it away");
+                throw new IOException(data + " is not a directory; move it away");
             }
         } catch (DirectoryNotEmptyException e) {
-            throw new IOException("it is not empty, but contains no database; move it away", e);
+            throw new IOException(data + " is not empty, but contains no database; move it away", e);
         }
     }
 

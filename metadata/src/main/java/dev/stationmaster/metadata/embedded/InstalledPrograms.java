@@ -45,6 +45,7 @@ public final class InstalledPrograms {
     private static EmbeddedDatabaseException unusable(String reason) {
         return new EmbeddedDatabaseException(
                 "SM-DATABASE-PLATFORM",
-                reason + "; expected an installation of PostgreSQL " + MajorUpgrade.BUNDLED_VERSION);
+                reason + "; expected an installation of PostgreSQL " + MajorUpgrade.BUNDLED_VERSION
+                        + ", with its programs in a directory named bin");
     }
 }

@@ -40,6 +40,10 @@ final class MajorUpgrade {
         if (!Files.exists(data.resolve("PG_VERSION"))) {
             throw new EmbeddedDatabaseException("SM-DATABASE-DUMP", "No embedded database was found in " + data);
         }
+        if (Files.exists(dump) && !DatabaseDump.isDump(dump)) {
+            throw new EmbeddedDatabaseException(
+                    "SM-DATABASE-DUMP", dump + " is not a dump that Stationmaster wrote; move it away");
+        }
         EmbeddedPostgres server = new EmbeddedPostgres(config, binaries);
         Path partial = sibling("-dump.partial");
         server.start();
@@ -77,9 +81,11 @@ final class MajorUpgrade {
                             kept);
                 }
             } else if (Files.exists(dump)) {
+                DatabaseFiles.removeIfEmpty(data);
                 DurableFiles.replace(loadDump(), data);
             }
-            if (Files.deleteIfExists(dump)) {
+            if (DatabaseDump.isDump(dump)) {
+                Files.delete(dump);
                 DurableFiles.syncName(dump);
             }
         } catch (IOException | SQLException | MetadataException e) {

@@ -67,6 +67,18 @@ class MajorUpgradeTest {
     }
 
     @Test
+    void anotherFileWithTheNameOfTheDumpIsNeitherReplacedNorDeleted() throws IOException {
+        Files.createDirectories(config.dataDirectory());
+        Files.writeString(versionFile, MajorUpgrade.BUNDLED_VERSION + "\n");
+        Files.writeString(dump, "mine");
+
+        assertThatThrownBy(() -> EmbeddedDatabase.dump(config)).hasMessageContaining(dump + " is not a dump");
+        new MajorUpgrade(config, new Binaries(TestDatabase.binaries())).prepareStart();
+
+        assertThat(dump).hasContent("mine");
+    }
+
+    @Test
     @LongRunOnly
     void loadsADumpOnceAndResumesAfterAFailure() throws IOException {
         database.start();

@@ -223,7 +223,7 @@ record Authority(Path folder, String cluster) {
                     "SM-TLS",
                     file
                             + " was not created by Stationmaster, which needs that name for a generated certificate or key;"
-                            + " move the file, and name it with --tls-cert, --tls-key or --tls-ca to use it");
+                            + " move the file away. To serve your own certificate, name it with --tls-cert and --tls-key");
         });
     }
 

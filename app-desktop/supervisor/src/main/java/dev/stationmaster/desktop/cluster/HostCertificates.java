@@ -85,9 +85,10 @@ public final class HostCertificates {
     /// The first step of a rotation: creates the next CA, and adds it to every `ca.pem`.
     public void trustNext(Instant now) {
         directories.requireCluster();
-        if (exists(previous)) {
+        if (hasPrevious()) {
             throw outOfOrder("the last rotation is not finished", "retire");
         }
+        requireNoOtherPrevious();
         (exists(next) ? Authority.existing(next, now) : newAuthority(next)).provideWithoutServer(now);
         writeAllTrusted();
     }
@@ -97,10 +98,11 @@ public final class HostCertificates {
         directories.requireCluster();
         if (exists(next)) {
             if (Files.exists(current)) {
+                requireNoOtherPrevious();
                 HostDirectories.move(current, previous);
             }
             HostDirectories.move(next, current);
-        } else if (!exists(previous)) {
+        } else if (!hasPrevious()) {
             throw outOfOrder("no new CA is trusted yet", "trust");
         }
         renew(now);
@@ -113,8 +115,26 @@ public final class HostCertificates {
         if (exists(next) || directories.hosts().stream().anyMatch(this::hasEarlierIssuer)) {
             throw outOfOrder("the hosts still have certificates of the old CA", "issue");
         }
-        HostDirectories.delete(previous);
+        if (hasPrevious()) {
+            HostDirectories.delete(previous);
+        }
         writeAllTrusted();
+    }
+
+    /// Whether a rotation has put a CA there, which the hosts still trust. The user's copy of a CA does not count.
+    private boolean hasPrevious() {
+        if (!exists(previous)) {
+            return false;
+        }
+        String certificate = read(previous.resolve(TRUSTED));
+        return !(exists(current) && certificate.equals(read(current.resolve(TRUSTED))))
+                && read(directories.node(1).resolve(TRUSTED)).contains(certificate);
+    }
+
+    private void requireNoOtherPrevious() {
+        if (Files.exists(previous)) {
+            throw HostDirectories.inTheWay(previous, "is not part of a rotation");
+        }
     }
 
     private boolean hasEarlierIssuer(Path directory) {
@@ -149,7 +169,7 @@ public final class HostCertificates {
         JsonFile.writeTextIfChanged(
                 directory.resolve(TRUSTED),
                 Stream.of(previous, current, next)
-                        .filter(HostCertificates::exists)
+                        .filter(authority -> authority.equals(previous) ? hasPrevious() : exists(authority))
                         .map(authority -> read(authority.resolve(TRUSTED)))
                         .collect(Collectors.joining()));
     }

@@ -90,12 +90,17 @@ public final class HostChanges {
             throw ClusterException.wrongUsage(
                     "--keep must be 1 or 3, and less than the " + present + " nodes of the files, but is " + count);
         }
-        IntStream.rangeClosed(count + 1, present).forEach(node -> directories.requireUsable("removed-node-" + node));
+        for (int node = count + 1; node <= present; node++) {
+            if (Files.exists(directories.node(node))) {
+                directories.requireUsable("removed-node-" + node);
+                HostDirectories.requireRemovable(directories.root().resolve("removed-node-" + node));
+            }
+        }
         List<Path> removed = new ArrayList<>();
         for (int node = count + 1; node <= present; node++) {
-            removed.add(directories.root().resolve("removed-node-" + node));
-            HostDirectories.delete(removed.getLast());
             if (Files.exists(directories.node(node))) {
+                removed.add(directories.root().resolve("removed-node-" + node));
+                HostDirectories.delete(removed.getLast());
                 HostDirectories.move(directories.node(node), removed.getLast());
             }
         }

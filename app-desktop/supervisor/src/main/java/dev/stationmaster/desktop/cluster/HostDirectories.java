@@ -40,7 +40,7 @@ record HostDirectories(Path root) {
     }
 
     boolean isEmpty() {
-        return list(root).isEmpty();
+        return list(root).stream().allMatch(entry -> entry.endsWith("lost+found"));
     }
 
     void requireCluster() {
@@ -49,6 +49,23 @@ record HostDirectories(Path root) {
                     "SM-CONFIG",
                     root + " has no node-1/" + NODE_FILE + "; name the directory that `hosts init` created");
         }
+    }
+
+    /// Refuses a directory that [#delete] would not remove, and whose name is needed.
+    static void requireRemovable(Path directory) {
+        list(directory).stream()
+                .filter(entry -> !OUR_FILES.contains(name(entry)))
+                .findFirst()
+                .ifPresent(entry -> {
+                    throw inTheWay(directory, "contains " + name(entry));
+                });
+    }
+
+    static ClusterException inTheWay(Path directory, String reason) {
+        return ClusterException.failed(
+                ForeignEntriesException.CODE,
+                directory + " " + reason
+                        + ", and Stationmaster needs its name; nothing was changed. Move the directory away");
     }
 
     Path create(String name) {

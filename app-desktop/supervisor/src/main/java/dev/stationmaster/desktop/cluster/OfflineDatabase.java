@@ -38,7 +38,9 @@ public final class OfflineDatabase {
                         "SM-DATABASE-INIT", "the cluster in " + data + " uses an external database");
             }
             if (data.hasDatabase()) {
-                throw ClusterException.failed("SM-DATABASE-INIT", "a database already exists in " + data);
+                throw ClusterException.failed(
+                        "SM-DATABASE-INIT",
+                        "a database, or a dump that the next start loads, already exists in " + data);
             }
             EmbeddedDatabase database = BundledDatabase.open(config, Optional.empty());
             try {

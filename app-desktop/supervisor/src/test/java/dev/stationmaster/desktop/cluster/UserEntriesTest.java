@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stationmaster.engine.contract.PemFiles;
+import dev.stationmaster.testing.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,17 +108,7 @@ class UserEntriesTest {
 
     @Test
     void theFilesOfHostsReplaceAndDeleteOnlyTheirOwn() throws IOException {
-        Path hosts = folder.resolve("hosts");
-        new HostFiles(hosts)
-                .create(
-                        new HostsPlan(
-                                List.of("a.example"),
-                                List.of(),
-                                List.of(),
-                                "jdbc:postgresql://127.0.0.1:1/sm?user=sm",
-                                "correct horse",
-                                true),
-                        Instant.now());
+        Path hosts = createHosts();
         Path taken =
                 Files.writeString(Files.createDirectory(hosts.resolve("node-3")).resolve("node.json"), "{}");
         HostChanges changes = new HostChanges(hosts);
@@ -134,6 +125,46 @@ class UserEntriesTest {
         certificates.retirePrevious();
         assertThat(hosts.resolve("ca-previous").toFile().list())
                 .containsExactly(notes.getFileName().toString());
+    }
+
+    @Test
+    void aCopyOfTheCaIsNotTakenForThatOfARotation() throws IOException {
+        Path hosts = createHosts();
+        TestDirectories.copy(hosts.resolve("ca"), hosts.resolve("ca-previous"));
+        HostCertificates certificates = new HostCertificates(hosts);
+
+        assertThatThrownBy(() -> certificates.trustNext(Instant.now()))
+                .hasMessageContaining("ca-previous is not part of a rotation");
+        certificates.retirePrevious();
+
+        assertThat(hosts.resolve("ca-previous/ca-key.pem")).hasSameBinaryContentAs(hosts.resolve("ca/ca-key.pem"));
+    }
+
+    @Test
+    void aRemovalOfHostsThatCannotFinishChangesNothing() throws IOException {
+        Path hosts = createHosts();
+        HostChanges changes = new HostChanges(hosts);
+        changes.addNodes(List.of("b.example", "c.example"), Instant.now());
+        Files.writeString(Files.createDirectory(hosts.resolve("removed-node-3")).resolve("notes.txt"), "mine");
+
+        assertThatThrownBy(() -> changes.keepNodes(1)).hasMessageContaining("removed-node-3 contains notes.txt");
+
+        assertThat(hosts.resolve("node-2/node.json")).exists();
+    }
+
+    private Path createHosts() {
+        Path hosts = folder.resolve("hosts");
+        new HostFiles(hosts)
+                .create(
+                        new HostsPlan(
+                                List.of("a.example"),
+                                List.of(),
+                                List.of(),
+                                "jdbc:postgresql://127.0.0.1:1/sm?user=sm",
+                                "correct horse",
+                                true),
+                        Instant.now());
+        return hosts;
     }
 
     private Path copy(String name, Path directory) throws IOException {

@@ -188,7 +188,7 @@ class UserFilesTest {
             for (ArgSpec argument : command.args()) {
                 if (argument instanceof OptionSpec flag && flag.longestName().equals("--yes")) {
                     arguments.add("--yes");
-                } else if (argument.required() && !argument.equals(named)) {
+                } else if ((argument.required() || isOutput(argument)) && !argument.equals(named)) {
                     if (argument instanceof OptionSpec required) {
                         arguments.add(required.longestName());
                     }
@@ -197,6 +197,13 @@ class UserFilesTest {
             }
             commands.add(arguments);
         }
+    }
+
+    /// Without it, the command would write to the working directory.
+    private static boolean isOutput(ArgSpec argument) {
+        return argument instanceof OptionSpec option
+                && option.longestName().equals("--to")
+                && option.type() == Path.class;
     }
 
     private String sample(Class<?> type) throws IOException {
