@@ -45,6 +45,8 @@ public final class FirstRunModel {
     /// What the port check found; unknown while it runs.
     public enum Ports {
         CHECKING,
+        /// The check failed; the problem says why.
+        UNKNOWN,
         FREE,
         /// The cluster can start, but without a protocol.
         OPTIONAL_TAKEN,
@@ -141,6 +143,9 @@ public final class FirstRunModel {
     public void check() {
         int question = ++asked;
         Plan plan = plan();
+        if (ports.get() == Ports.UNKNOWN) {
+            problem.set(Optional.empty());
+        }
         ports.set(Ports.CHECKING);
         runner.run(BackgroundTask.quiet("check the machine", progress -> local.machine(plan.data()))
                 .onSuccess(found -> {
@@ -155,7 +160,13 @@ public final class FirstRunModel {
                         ports.set(summarize(found));
                     }
                 })
-                .onFailure(failure -> problem.set(Optional.of(Problem.of(failure)))));
+                .onFailure(failure -> {
+                    if (question == asked) {
+                        checks.clear();
+                        ports.set(Ports.UNKNOWN);
+                        problem.set(Optional.of(Problem.of(failure)));
+                    }
+                }));
     }
 
     private static Ports summarize(List<PortCheck> found) {

@@ -275,6 +275,10 @@ public final class FirstRunScreen implements Screen {
 
     private void showPorts() {
         ports.getChildren().clear();
+        if (model.portsProperty().get() == FirstRunModel.Ports.UNKNOWN) {
+            ports.getChildren().add(Labels.text(t("first.unchecked"), "muted"));
+            return;
+        }
         if (model.portsProperty().get() == FirstRunModel.Ports.CHECKING
                 && model.checks().isEmpty()) {
             ports.getChildren().add(Labels.text(t("first.checking"), "muted"));

@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.desktop.preview.PreviewCluster;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.task.DirectTaskRunner;
+import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.metadata.DirectoryKind;
 import dev.stationmaster.metadata.OwnedDirectory;
@@ -90,6 +91,20 @@ class FirstRunModelTest {
 
         assertThat(damaged.problemProperty().get())
                 .hasValueSatisfying(problem -> assertThat(problem.message()).contains("cluster.json is damaged"));
+    }
+
+    @Test
+    void aRefusedFolderIsReportedUntilAnotherIsChosen(@TempDir Path project) throws IOException {
+        Files.writeString(project.resolve("secrets.json"), "{}");
+        FirstRunModel refused =
+                new FirstRunModel(new SupervisedCluster(project), runner, Clock.systemUTC(), ready::add);
+        refused.check();
+        assertThat(refused.portsProperty().get()).isEqualTo(Ports.UNKNOWN);
+        assertThat(refused.problemProperty().get()).map(Problem::code).contains("SM-DATA-FOREIGN");
+
+        refused.dataProperty().set(project.resolve("data"));
+        refused.check();
+        assertThat(refused.problemProperty().get()).isEmpty();
     }
 
     @Test
