@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A database that responds, but refuses statements. Each test repairs what it breaks.
 @StartsProcesses
@@ -35,6 +36,28 @@ class UnwritableDatabaseTest {
     @AfterAll
     static void close() {
         stores.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"role %1$s", "database %2$s", "role %1$s in database %2$s"})
+    void theRemedyForReadOnlyWorksInAReadOnlySession(String level) {
+        String database = owner.jdbcUrl().replaceAll(".*/|\\?.*", "");
+        execute(admin, "alter " + level.formatted(owner.user(), database) + " set default_transaction_read_only = on");
+        String remedy = stores.health().fault().orElseThrow().remedy();
+
+        execute(admin, "set default_transaction_read_only = on; commit; " + remedy.substring(remedy.indexOf("BEGIN")));
+
+        assertThat(stores.health().fault()).isEmpty();
+    }
+
+    @Test
+    void aNewReadOnlyDatabaseIsRefusedWithTheRemedy() {
+        MetadataConfig empty = TestDatabase.createEmpty();
+        String database = empty.jdbcUrl().replaceAll(".*/", "");
+        execute(empty, "alter database " + database + " set default_transaction_read_only = on");
+
+        assertThatThrownBy(() -> MetadataStores.migrate(empty))
+                .hasMessageContaining("ALTER DATABASE " + database + " RESET");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.stationmaster.gateway.export;
 
 import static dev.stationmaster.gateway.export.ExporterPage.station;
-import static dev.stationmaster.gateway.export.ExporterPage.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -69,9 +68,9 @@ class MetricsCollectorTest {
         List<String> lines =
                 page.scrape(reading(station("orders", "{\"removed\":{\"age\":30}}", 1, 1), station("old", 1)));
 
-        assertThat(values(lines, name, "cause=\"age\"")).containsExactly(60.0);
-        assertThat(values(lines, name, "cause=\"lost\"")).containsExactly(0.0);
-        assertThat(values(lines, name, "station=\"old\"")).isEmpty();
+        assertThat(ExporterPage.values(lines, name, "cause=\"age\"")).containsExactly(60.0);
+        assertThat(ExporterPage.values(lines, name, "cause=\"lost\"")).containsExactly(0.0);
+        assertThat(ExporterPage.values(lines, name, "station=\"old\"")).isEmpty();
     }
 
     @Test
@@ -79,10 +78,10 @@ class MetricsCollectorTest {
         ClusterReading up = reading(station("orders", 1));
         List<String> before = page.scrape(up);
         assertThat(before).contains("memphis_metadata_up 1.0");
-        assertThat(values(before, "memphis_dls_messages")).containsExactly(5.0);
-        assertThat(values(before, "memphis_stream_total_messages", "$memphis_dls_unacked"))
+        assertThat(ExporterPage.values(before, "memphis_dls_messages")).containsExactly(5.0);
+        assertThat(ExporterPage.values(before, "memphis_stream_total_messages", "$memphis_dls_unacked"))
                 .containsExactly(3.0);
-        assertThat(values(before, "memphis_stream_total_messages", "$memphis_dls_schemaverse"))
+        assertThat(ExporterPage.values(before, "memphis_stream_total_messages", "$memphis_dls_schemaverse"))
                 .containsExactly(2.0);
 
         assertThat(page.scrape(new ClusterReading(
@@ -95,30 +94,32 @@ class MetricsCollectorTest {
     void aReplicatedStreamHasOnlyItsLeadersSeries() {
         List<String> lines = page.scrape(reading(station("orders", 10)));
         String stream = "stream_name=\"orders$1\"";
-        assertThat(values(
+        assertThat(ExporterPage.values(
                         lines,
                         "memphis_stream_total_messages",
                         stream,
                         "is_stream_leader=\"true\"",
                         "server_id=\"memphis-0\""))
                 .containsExactly(10.0);
-        assertThat(values(lines, "memphis_stream_total_messages", stream)).containsExactly(10.0);
-        assertThat(values(lines, "memphis_consumer_ack_floor_consumer_seq")).containsExactly(9.0);
+        assertThat(ExporterPage.values(lines, "memphis_stream_total_messages", stream))
+                .containsExactly(10.0);
+        assertThat(ExporterPage.values(lines, "memphis_consumer_ack_floor_consumer_seq"))
+                .containsExactly(9.0);
     }
 
     @Test
     void serverTotalsIncludePlainStreams() {
         List<String> lines = page.scrape(reading(station("orders", 10), station("stream:EVENTS", 5)));
-        assertThat(values(lines, "memphis_server_total_streams")).containsExactly(2.0, 2.0, 2.0);
-        assertThat(values(lines, "memphis_server_total_messages")).containsExactly(15.0, 15.0, 15.0);
-        assertThat(values(lines, "memphis_server_max_storage")).containsExactly(900.0, 900.0);
+        assertThat(ExporterPage.values(lines, "memphis_server_total_streams")).containsExactly(2.0, 2.0, 2.0);
+        assertThat(ExporterPage.values(lines, "memphis_server_total_messages")).containsExactly(15.0, 15.0, 15.0);
+        assertThat(ExporterPage.values(lines, "memphis_server_max_storage")).containsExactly(900.0, 900.0);
     }
 
     @Test
     void serverTotalsAreUnknownWhileAStreamIsNotListed() {
         List<String> lines = page.scrape(reading(station("orders", 10)));
-        assertThat(values(lines, "memphis_server_total_streams")).containsExactly(2.0, 2.0, 2.0);
-        assertThat(values(lines, "memphis_server_total_messages")).isEmpty();
+        assertThat(ExporterPage.values(lines, "memphis_server_total_streams")).containsExactly(2.0, 2.0, 2.0);
+        assertThat(ExporterPage.values(lines, "memphis_server_total_messages")).isEmpty();
     }
 
     @Test
@@ -133,7 +134,8 @@ class MetricsCollectorTest {
 
     @Test
     void theTrafficOfClosedConnectionsStaysInTheCounters() {
-        assertThat(values(page.scrape(reading()), "memphis_connz_in_msgs")).containsExactly(90.0, 90.0);
+        assertThat(ExporterPage.values(page.scrape(reading()), "memphis_connz_in_msgs"))
+                .containsExactly(90.0, 90.0);
     }
 
     @Test
@@ -142,7 +144,7 @@ class MetricsCollectorTest {
                 new ExporterPage(MetricsSettings.from(Map.of(MetricsSettings.SUM_PARTITIONS_VARIABLE, "true")));
         List<String> lines = summed.scrape(reading(station("orders", 11, 21)));
         assertThat(lines).noneMatch(line -> line.contains("partition=") || line.contains("orders$"));
-        assertThat(values(lines, "memphis_cg_lag_messages")).containsExactly(2.0);
+        assertThat(ExporterPage.values(lines, "memphis_cg_lag_messages")).containsExactly(2.0);
     }
 
     @Test
@@ -164,7 +166,8 @@ class MetricsCollectorTest {
         List<String> lines = limited.scrape(reading(
                 IntStream.range(0, 30).mapToObj(i -> station("s" + i, 1)).toArray(StationFigures[]::new)));
         assertThat(lines).hasSizeLessThan(130).contains("memphis_node_up{node=\"3\"} 1.0", "memphis_metadata_up 1.0");
-        assertThat(values(lines, "memphis_exporter_series_dropped").getFirst()).isGreaterThan(500);
+        assertThat(ExporterPage.values(lines, "memphis_exporter_series_dropped").getFirst())
+                .isGreaterThan(500);
         assertThat(limited.scrape(reading())).contains("memphis_exporter_series_dropped 0.0");
     }
 
@@ -173,9 +176,9 @@ class MetricsCollectorTest {
         List<String> lines = new ExporterPage(
                         MetricsSettings.from(Map.of("STATIONMASTER_METRICS_PREFIXES", "memphis, nats")))
                 .scrape(reading());
-        assertThat(values(lines, "nats_server_max_storage"))
+        assertThat(ExporterPage.values(lines, "nats_server_max_storage"))
                 .isNotEmpty()
-                .isEqualTo(values(lines, "memphis_server_max_storage"));
+                .isEqualTo(ExporterPage.values(lines, "memphis_server_max_storage"));
         assertThatThrownBy(() -> MetricsSettings.from(Map.of("STATIONMASTER_METRICS_PREFIXES", "a-b")))
                 .hasMessageStartingWith("STATIONMASTER_METRICS_PREFIXES is 'a-b', but must be");
     }

@@ -100,7 +100,8 @@ final class Catalog {
             return Optional.of(STANDBY);
         }
         if (ReadOnlyDefault.of(connection).isOn()) {
-            return Optional.of(READ_ONLY);
+            return Optional.of(
+                    new DatabaseFault(Cause.READ_ONLY, READ_ONLY.text(), ReadOnlyDefault.remedy(connection)));
         }
         String role = server.get(1);
         if (!Boolean.parseBoolean(server.get(2))) {
@@ -151,7 +152,7 @@ final class Catalog {
                     "The database has the encoding " + encoding.name() + ", not UTF-8. Characters that it cannot"
                             + " store are escaped in dead letters and the audit log, and refused in users and schemas.",
                     "Stop the cluster, and copy the data with pg_dump into a database that was created with: "
-                            + DatabaseEncoding.CREATE_COMMAND + "."));
+                            + DatabaseEncoding.CREATE_COMMAND + ". Then start the cluster with the new URL."));
         }
         List<List<String>> readers = rows(connection, OTHER_READERS);
         if (!readers.isEmpty()) {

@@ -4,7 +4,11 @@ import dev.stationmaster.engine.DiskReserve;
 import dev.stationmaster.engine.boot.ClusterStorage;
 import dev.stationmaster.engine.contract.StopTimeouts;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
+import dev.stationmaster.metadata.DatabaseFault;
 import dev.stationmaster.metadata.EmbeddedDatabase;
+import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.MetadataException;
+import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.OlderDatabase;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +89,7 @@ public final class Supervisor {
             cluster = made;
             Instant begun = Instant.now();
             List<String> problems = new ClusterStartup(options, loop, state, processControl).run(made, notice);
-            warnings.addAll(OlderDatabase.reports(made.plan().database(), begun));
+            warnings.addAll(databaseWarnings(made.plan().database(), begun));
             saveNetwork(made.plan().ports());
             state.markRunning();
             loop.repeat(
@@ -102,6 +106,17 @@ public final class Supervisor {
             stop();
             throw databaseMove.mentionIn(failure);
         }
+    }
+
+    private static List<String> databaseWarnings(MetadataConfig database, Instant begun) {
+        List<String> warnings = new ArrayList<>();
+        try (MetadataStores stores = MetadataStores.open(database)) {
+            stores.health().fault().map(DatabaseFault::describe).ifPresent(warnings::add);
+            warnings.addAll(OlderDatabase.reports(stores.audit(), begun));
+        } catch (MetadataException failure) {
+            LOG.debug("Failed to check the database: {}", failure.getMessage());
+        }
+        return warnings;
     }
 
     /// Blocks until the cluster was stopped, by whomever.

@@ -135,6 +135,20 @@ class DatabaseMoveTest {
         assertThat(data.hasRun()).isFalse();
     }
 
+    @Test
+    void aStartOnAReadOnlyDatabaseWarns() throws SQLException {
+        startAndAddUser(url(PASSWORD), "first");
+        execute("ALTER ROLE ALL SET default_transaction_read_only = on");
+
+        Supervisor supervisor = supervisor(url(PASSWORD));
+        try {
+            assertThat(supervisor.start(notices::add).warnings())
+                    .anyMatch(text -> text.contains("ALTER ROLE ALL RESET"));
+        } finally {
+            supervisor.stop();
+        }
+    }
+
     private void execute(String sql) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url(PASSWORD).orElseThrow());
                 Statement statement = connection.createStatement()) {

@@ -23,6 +23,8 @@ import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
+import dev.stationmaster.metadata.DirectoryKind;
+import dev.stationmaster.metadata.OwnedDirectory;
 import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StandstillGuard;
 import dev.stationmaster.testing.StartsProcesses;
@@ -219,7 +221,7 @@ class OneClickTest {
                         .portsAuto(true)
                         .build())
                 .forEach(found -> ports.put(found.key().name().toLowerCase(Locale.ROOT), found.port()));
-        Files.createDirectories(data);
+        OwnedDirectory.claim(data, DirectoryKind.CLUSTER);
         Files.writeString(
                 data.resolve("network.json"), JsonMapper.shared().writeValueAsString(Map.of("portBases", ports)));
         return ports;

@@ -5,6 +5,7 @@ import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.postgres.connection.DatabaseEncoding;
 import dev.stationmaster.metadata.postgres.connection.DatabaseErrors;
 import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
+import dev.stationmaster.metadata.postgres.connection.ReadOnlyDefault;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -66,7 +67,8 @@ public final class Migrations {
             throw new MetadataException(
                     MetadataException.Kind.FAILED,
                     "Failed to migrate the database at " + config.redactedUrl() + " to schema version " + VERSION + ": "
-                            + script(cause) + DatabaseErrors.reason(cause),
+                            + script(cause) + DatabaseErrors.reason(cause)
+                            + (cause instanceof FlywayException ? readOnlyRemedy(config) : ""),
                     cause);
         }
     }
@@ -78,6 +80,17 @@ public final class Migrations {
             if (!encoding.isUtf8() && !hasSchema(connection)) {
                 encoding.requireUtf8();
             }
+        }
+    }
+
+    private static String readOnlyRemedy(MetadataConfig config) {
+        try (Connection connection = new PostgresDataSource(config, Map.of()).getConnection()) {
+            return ReadOnlyDefault.of(connection).isOn()
+                    ? ". The setting default_transaction_read_only is on. " + ReadOnlyDefault.remedy(connection)
+                    : "";
+        } catch (SQLException _) {
+            // The migration's own error is reported.
+            return "";
         }
     }
 
