@@ -33,7 +33,7 @@ class DatabaseEncodingTest {
                     Samples.poison("orders", 1, "billing", "plain", NOON),
                     Samples.poison("stream:Ł", 2, "grupa-ż", "city Łódź 😀\0", NOON)
                             .withTrail(List.of(new DeadLetter.Delivery(
-                                    "grupa-ż", NOON, "名前", DeadLetter.Delivery.Outcome.values()[0])))));
+                                    "grupa-ż", NOON, "名前", DeadLetter.Delivery.Outcome.EXPIRED)))));
             stores.audit().addAll(List.of(Samples.entry("orders", "Łódź", "root", NOON)));
             stores.producers().add(Producer.of(Samples.client("orders", "Łódź", "ź", 1, false, NOON)));
 
