@@ -127,11 +127,12 @@ public record Picture(
         return nodeRates.getOrDefault(node, NodeRates.UNKNOWN);
     }
 
-    /// A figure of all stations that are known; null when none is.
+    /// A figure of all stations and streams that are known; null when none is.
     public @Nullable Double sum(Function<StationFigures, @Nullable Double> figure) {
         double sum = 0;
-        boolean known = stations.isEmpty() && isKnown();
-        for (StationFigures station : stations) {
+        List<StationFigures> all = all();
+        boolean known = all.isEmpty() && isKnown();
+        for (StationFigures station : all) {
             Double one = figure.apply(station);
             if (one != null) {
                 sum += one;
@@ -143,8 +144,9 @@ public record Picture(
 
     /// What waits for all consumer groups; null while a partition does not answer.
     public @Nullable Long lag() {
-        return isKnown() && stations.stream().allMatch(StationFigures::isComplete)
-                ? (Long) stations.stream()
+        List<StationFigures> all = all();
+        return isKnown() && all.stream().allMatch(StationFigures::isComplete)
+                ? (Long) all.stream()
                         .flatMap(station -> station.groups().stream())
                         .mapToLong(GroupFigures::lag)
                         .sum()
@@ -153,7 +155,7 @@ public record Picture(
 
     /// Whether the brokers ever answered.
     public boolean isKnown() {
-        return lastCluster.isPresent() || !stations.isEmpty();
+        return lastCluster.isPresent() || !byName.isEmpty();
     }
 
     public long ageMillis() {

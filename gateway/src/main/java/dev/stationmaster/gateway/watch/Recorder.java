@@ -59,7 +59,7 @@ final class Recorder {
 
     /// Null if the rate of a station is unknown. A new station has no rate yet, but adds nothing while it is empty.
     private static @Nullable Double total(Picture picture, Function<StationFigures, @Nullable Double> rate) {
-        boolean isComplete = picture.stations().stream()
+        boolean isComplete = picture.all().stream()
                 .allMatch(station ->
                         rate.apply(station) != null || Long.valueOf(0).equals(station.messages()));
         return isComplete ? picture.sum(rate) : null;

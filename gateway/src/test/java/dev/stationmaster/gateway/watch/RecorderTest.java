@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.history.Figure;
 import dev.stationmaster.gateway.history.History;
 import dev.stationmaster.gateway.history.Lines;
@@ -13,6 +14,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RecorderTest {
+    @Test
+    void theClusterTotalsIncludeNatsStreams(@TempDir Path directory) {
+        SimulatedStation stream = new SimulatedStation(1, StationsReply.STREAM + "ORDERS");
+        stream.group("billing").backlog(900, 20_000);
+        List<Series> totals =
+                List.of(Series.of(Figure.CLUSTER_IN), Series.of(Figure.CLUSTER_OUT), Series.of(Figure.CLUSTER_LAG));
+        try (History history = History.open(directory)) {
+            stream.poll();
+            new Recorder(history, OptionalLong::empty).take(stream.poll());
+
+            assertThat(totals)
+                    .map(history.read(totals, 1)::of)
+                    .containsExactly(List.of(10.0), List.of(10.0), List.of(900.0));
+        }
+    }
+
     @Test
     void aPartialReadingIsAGap(@TempDir Path directory) {
         SimulatedStation station = new SimulatedStation();

@@ -22,6 +22,7 @@ final class SimulatedStation {
     static final String NAME = "orders";
 
     private final int partitions;
+    private final String name;
     private StationsReply.Station facts;
 
     SimulatedStation() {
@@ -29,14 +30,19 @@ final class SimulatedStation {
     }
 
     SimulatedStation(int partitions) {
+        this(partitions, NAME);
+    }
+
+    SimulatedStation(int partitions, String name) {
+        this.name = name;
         this.partitions = partitions;
         facts = facts("ack_based", 0);
     }
 
     private StationsReply.Station facts(String retentionType, long retentionValue) {
         return new StationsReply.Station(
-                NAME,
-                NAME,
+                name,
+                name,
                 "root",
                 "2026-01-01T00:00:00Z",
                 retentionType,
