@@ -24,6 +24,9 @@ public record NewDeadLetter(
         Instant at,
         List<DeadLetter.Delivery> trail) {
 
+    /// The reason of a message that a client terminated without giving one. It never replaces another reason.
+    public static final String NO_REASON = "terminated by the client without a reason";
+
     public NewDeadLetter {
         trail = List.copyOf(trail);
     }

@@ -288,6 +288,7 @@ class DeadLetterStoreTest {
     void aLaterWordWithoutAReasonKeepsTheOneThatIsKnown() {
         long id = letters.add(poison("orders", 1, "g", "boom", NOON));
         int deliveries = letters.byId(id).orElseThrow().deliveries();
+        letters.add(poison("orders", 1, "h", NewDeadLetter.NO_REASON, NOON));
         letters.add(poison("orders", 1, "h", "", NOON));
         assertThat(letters.byId(id).orElseThrow().reason()).isEqualTo("boom");
         assertThat(letters.byId(id).orElseThrow().deliveries()).isEqualTo(deliveries);

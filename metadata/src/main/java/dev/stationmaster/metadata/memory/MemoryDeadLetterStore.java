@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -400,7 +401,10 @@ final class MemoryDeadLetterStore implements DeadLetterStore {
                 letter.sequence(),
                 letter.kind(),
                 List.copyOf(groups),
-                letter.reason().isEmpty() ? existing.map(DeadLetter::reason).orElse("") : letter.reason(),
+                existing.map(DeadLetter::reason)
+                        .filter(known -> !known.isEmpty()
+                                && Set.of("", NewDeadLetter.NO_REASON).contains(letter.reason()))
+                        .orElse(letter.reason()),
                 Math.max(
                         letter.deliveries(),
                         existing.map(DeadLetter::deliveries).orElse(0)),

@@ -34,7 +34,8 @@ final class DeadLetterInsert {
                 select id, station, partition, stream_id, sequence, kind, reason, deliveries,
                     producer, headers, payload, sent_at, at, at, trail from told
                 on conflict (stream_id, sequence) where kind = 'poison' and dropped_at is null do update set
-                    reason = coalesce(nullif(excluded.reason, ''), dead_letters.reason),
+                    reason = case when excluded.reason in ('', :noReason) and dead_letters.reason <> ''
+                        then dead_letters.reason else excluded.reason end,
                     deliveries = greatest(dead_letters.deliveries, excluded.deliveries),
                     last_at = case when excluded.last_at <= dead_letters.last_at then dead_letters.last_at
                         else greatest(excluded.last_at, dead_letters.resent_at + interval '1 microsecond') end,
@@ -109,6 +110,7 @@ final class DeadLetterInsert {
                 .bind("sentAts", texts(NewDeadLetter::sentAt))
                 .bind("ats", texts(NewDeadLetter::at))
                 .bind("trails", texts(letter -> Trail.toJson(connection, letter.trail())))
+                .bind("noReason", NewDeadLetter.NO_REASON)
                 .bind("trailMax", DeadLetterStore.TRAIL_MAX)
                 .mapTo(Long.class)
                 .list();

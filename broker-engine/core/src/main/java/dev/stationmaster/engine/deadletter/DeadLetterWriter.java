@@ -138,11 +138,14 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
         if (store.isPresent() && !isNamed(partition.streamId())) {
             return false;
         }
+        // An empty reason means that the deliveries ran out.
+        boolean lacksReason =
+                letter.reason().isEmpty() && !trail.isEmpty() && trail.getLast().outcome() == Delivery.Outcome.GIVEN_UP;
         NewDeadLetter row = row(
                 partition,
                 letter.consumer(),
                 letter.deliveries(),
-                letter.reason(),
+                lacksReason ? NewDeadLetter.NO_REASON : letter.reason(),
                 letter.message(),
                 instant(letter.groupTimeNanos()));
         if (row == null) {

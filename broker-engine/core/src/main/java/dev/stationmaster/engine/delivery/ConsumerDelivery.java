@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.delivery;
 
+import static dev.stationmaster.metadata.NewDeadLetter.NO_REASON;
+
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Exhausted;
@@ -53,9 +55,6 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
 
     /// How long a message that was given up waits for the reason.
     private static final long REASON_NANOS = 1_000_000_000L;
-
-    /// Without a reason the message would stay in a stream that lets go of what is settled.
-    private static final String NO_REASON = "terminated by the client without a reason";
 
     /// A node leads its groups before it accepts clients, and these wait a few seconds between attempts.
     private static final long RECONNECT_NANOS = 15_000_000_000L;
@@ -659,6 +658,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             return false;
         }
         if (partition.config().keepsDeadLetters()) {
+            // Without a reason the message would stay in a stream that lets go of what is settled.
             return state.giveUp(sequence, reason.isEmpty() ? NO_REASON : reason)
                     || awaitsDeadLetter(sequence)
                     || settle(subject, message.subject(), Disposition.DISCARDED);

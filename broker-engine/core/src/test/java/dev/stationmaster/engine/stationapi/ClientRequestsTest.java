@@ -8,6 +8,7 @@ import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.metadata.AuditEntry;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
+import dev.stationmaster.metadata.NewDeadLetter;
 import dev.stationmaster.metadata.StationDefaults;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -424,7 +425,21 @@ class ClientRequestsTest {
     }
 
     @Test
+    void aMessageThatIsTerminatedWithoutAReasonDidNotRunOutOfDeliveries() {
+        assertThat(reasonAfterTerm(() -> {})).isEqualTo(NewDeadLetter.NO_REASON);
+    }
+
+    @Test
     void aGivenUpMessageIsRecordedWithItsReason() {
+        assertThat(
+                        reasonAfterTerm(
+                                () -> world.tell(
+                                        "$memphis_nacked_dls",
+                                        "{\"station_name\":\"orders#x\",\"error\":\"bad\",\"partition\":-1,\"cg_name\":\"G\",\"seq\":1}")))
+                .isEqualTo("bad");
+    }
+
+    private String reasonAfterTerm(Runnable afterTerm) {
         world.ask(CONSUMER, member("c", "g", ""));
         world.store("orders#x$1", "p1", "body");
         world.router.publish(
@@ -433,18 +448,13 @@ class ClientRequestsTest {
                 StationWorld.JS);
         String ack = world.router.take("inbox").getFirst().message().reply();
         world.tell(ack, "+TERM");
-        world.tell(
-                "$memphis_nacked_dls",
-                "{\"station_name\":\"orders#x\",\"error\":\"bad\",\"partition\":-1,\"cg_name\":\"G\",\"seq\":1}");
+        afterTerm.run();
         DeadLetterStore letters = world.stores.deadLetters();
         await().until(() -> {
             world.advance(30);
             return letters.countByStation().containsKey("orders.x");
         });
-        assertThat(letters.list(DeadLetterStore.Filter.ofAll(10, 100))
-                        .getFirst()
-                        .reason())
-                .isEqualTo("bad");
+        return letters.list(DeadLetterStore.Filter.ofAll(10, 100)).getFirst().reason();
     }
 
     @Test
