@@ -106,9 +106,7 @@ public final class DeadLetterCheck implements AttentionCheck {
         String text =
                 "Station " + picture.queues().label(station) + " has " + ItemText.count(count, "dead letter") + ".";
         long queued = picture.queuedLetters().count(station);
-        String remedy = queued == 0
-                ? "Resend or drop them."
-                : queued == count ? "Move them back from the dead-letter queue." : "Resend them, or move them back.";
+        String remedy = queued == count ? "Resend them from the dead-letter queue." : "Resend or drop them.";
         return Item.builder(AttentionView.DEAD_LETTERS, AttentionView.WARNING, text)
                 .station(station)
                 .count(count)

@@ -4,7 +4,7 @@ import dev.stationmaster.engine.contract.ClientInfo;
 
 /// What the developer of a group's member should change, in the terms of its protocol.
 final class MemberRemedies {
-    static final String UNLESS_PAUSED = " If it was only paused, as in a debugger, dismiss this.";
+    static final String UNLESS_PAUSED = " If it was only paused, as in a debugger, no change is needed.";
 
     private static final String OR_LIMIT = " Until then, set a limit of deliveries to end the loop.";
 

@@ -33,6 +33,7 @@ record ReplyRules(ObservedGroup group, long storedLetters, QueuedLetters queuedL
             List<Member> members,
             long count,
             long queued,
+            long retried,
             long replies,
             long firstMillis,
             long lastMillis,
@@ -63,6 +64,7 @@ record ReplyRules(ObservedGroup group, long storedLetters, QueuedLetters queuedL
                             members,
                             all.stream().mapToLong(Episode::count).sum(),
                             all.stream().mapToLong(Episode::queued).sum(),
+                            all.stream().mapToLong(Episode::retried).sum(),
                             all.stream().mapToLong(Episode::replies).sum(),
                             all.stream().mapToLong(Episode::firstMillis).min().orElse(0),
                             all.stream().mapToLong(Episode::lastMillis).max().orElse(0),
@@ -106,12 +108,12 @@ record ReplyRules(ObservedGroup group, long storedLetters, QueuedLetters queuedL
                         group.command("edit", "--ack-wait=" + enoughSeconds + "s"));
     }
 
-    /// Dead letters that are gone have been dealt with, or a retry queue has taken them.
+    /// Dead letters that are gone have been dealt with, or a retry queue has taken them. A service may discard messages
+    /// on purpose, but does not retry them first.
     private boolean isRejecting(Total rejected) {
+        boolean discardsMost = rejected.count >= DISCARDS_MIN && 2 * rejected.count >= rejected.replies;
         return storedLetters + queued() >= OCCURRENCES_MIN
-                || (rejected.count >= DISCARDS_MIN
-                        && 2 * rejected.count >= rejected.replies
-                        && !group.keepsDeadLetters());
+                || (!group.keepsDeadLetters() && (discardsMost || rejected.retried >= OCCURRENCES_MIN));
     }
 
     private long queued() {
@@ -126,7 +128,8 @@ record ReplyRules(ObservedGroup group, long storedLetters, QueuedLetters queuedL
                 .distinct()
                 .toList();
         String predicate = "rejected " + ItemText.count(rejected.count, "message") + " of "
-                + group.place(rejected.client()) + (queues.isEmpty() ? "" : " into " + Phrases.some(queues)) + ".";
+                + group.place(rejected.client()) + (queues.isEmpty() ? "" : " into " + Phrases.some(queues))
+                + (rejected.retried == rejected.count ? ", each after several deliveries." : ".");
         Item.Builder item = item(IncidentKinds.REJECTIONS, rejected, predicate);
         if (storedLetters + queued() == 0) {
             return item.remedy(
@@ -134,11 +137,7 @@ record ReplyRules(ObservedGroup group, long storedLetters, QueuedLetters queuedL
                     group.command("info"));
         }
         return item.remedy(
-                queued() > 0 ? "Inspect them, then move them back." : "Inspect the dead letters, then resend them.",
-                "dls",
-                "ls",
-                "--station=" + group.station(),
-                "--causes");
+                "Inspect the dead letters, then resend them.", "dls", "ls", "--station=" + group.station(), "--causes");
     }
 
     private Item.Builder item(String kind, Total total, String predicate) {

@@ -75,7 +75,7 @@ final class MemberScenes {
                             GRPC),
                     scenes(
                             "rejections",
-                            "rejected \\d+ messages of queue \\w+ into \\w+-failed\\. .*move them back",
+                            "rejected \\d+ messages of queue \\w+ into \\w+-failed\\. Inspect the dead letters",
                             MemberScenes::rejections,
                             AMQP),
                     scenes(

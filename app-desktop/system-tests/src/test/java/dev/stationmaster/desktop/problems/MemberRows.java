@@ -17,7 +17,7 @@ import java.util.Map;
 final class MemberRows {
     private static final long NOW = ScriptedCluster.NOW;
     private static final Ref SUSPECT = new Ref(1, 1);
-    private static final Episode EPISODE = new Episode(12, 0, 20, NOW - 40_000, NOW, 9_000);
+    private static final Episode EPISODE = new Episode(12, 0, 0, 20, NOW - 40_000, NOW, 9_000);
 
     static final List<Row> ALL = List.of(
             row("crash-loop", "packer closed its channel 4 times", "amqp", List.of(), loop(0, 4)),

@@ -55,11 +55,11 @@ class MemberRulesTest {
         "a few slow messages,  60,  0, 60000, 9000,  100, Lengthen the consumer's ack_wait to 18 s.",
         "slow messages,        60, 60, 60000, 9000, 6000, Lengthen the consumer's ack_wait to 18 s.",
         "two pauses,           40, 38, 60000, 9000,  100, 'Lengthen the consumer''s ack_wait to 18 s. If it was only"
-                + " paused, as in a debugger, dismiss this.'"
+                + " paused, as in a debugger, no change is needed.'"
     })
     void theRemedyForLateAcksFollowsTheirCause(
             String name, int count, int queued, int spanMillis, int longestMillis, int workMillis, String remedy) {
-        Episode late = new Episode(count, queued, 100, NOW - spanMillis, NOW, longestMillis);
+        Episode late = new Episode(count, queued, 0, 100, NOW - spanMillis, NOW, longestMillis);
         observe("nats", "packer", new MemberState(FIRST, NOW, 0, 0, 0, 100, 0, workMillis, -1, late, null));
 
         assertThat(items())
@@ -156,6 +156,18 @@ class MemberRulesTest {
         assertThat(items()).extracting(Item::kind).containsExactly("lagging-group");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0,", "4, 'packer rejected 4 messages of group billing on orders, each after several deliveries.'"})
+    void aFewDiscardedMessagesAreListedIfTheyWereRetried(int retried, String text) {
+        cluster.keepsDeadLetters = false;
+        Episode rejections = new Episode(4, 0, retried, 200, NOW - 60_000, NOW, 10);
+        observe("nats", "packer", new MemberState(FIRST, NOW, 0, 0, 0, 200, 0, 100, -1, null, rejections));
+
+        assertThat(items())
+                .extracting(Item::text)
+                .isEqualTo(Stream.ofNullable(text).toList());
+    }
+
     @Test
     void dismissingRejectionsDismissesTheDeadLettersThatTheyExplain() {
         cluster.addDeadLetter();
@@ -164,7 +176,7 @@ class MemberRulesTest {
                 "nats",
                 "packer",
                 new MemberState(
-                        FIRST, NOW, 0, 0, 0, 20, 0, 100, -1, null, new Episode(3, 0, 20, NOW - 1_000, NOW, 10)));
+                        FIRST, NOW, 0, 0, 0, 20, 0, 100, -1, null, new Episode(3, 0, 0, 20, NOW - 1_000, NOW, 10)));
         assertThat(items()).extracting(Item::kind).containsExactly("rejections");
 
         cluster.list().dismiss(AttentionView.Dismissal.of(items().getFirst()), Rights.ROOT);

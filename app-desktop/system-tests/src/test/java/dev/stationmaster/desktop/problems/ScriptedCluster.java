@@ -79,6 +79,7 @@ final class ScriptedCluster {
     Diagnosis billing = Diagnosis.of(Diagnosis.Kind.KEEPS_UP);
     String thirdNode = "healthy";
     boolean hasQuorum = true;
+    boolean keepsDeadLetters = true;
     long storedLetters;
     List<GroupFigures> groups = List.of();
     int replicas = 3;
@@ -199,7 +200,7 @@ final class ScriptedCluster {
                 "file",
                 replicas,
                 0,
-                true,
+                keepsDeadLetters,
                 true,
                 "",
                 "order",

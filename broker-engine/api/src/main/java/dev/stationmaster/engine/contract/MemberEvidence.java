@@ -51,9 +51,16 @@ public record MemberEvidence(String raftGroup, int node, long atMillis, List<Con
 
     /// @param replies all of the member's replies since the first occurrence, including these
     /// @param queued those whose message spent most of its time behind others in the client
+    /// @param retried rejections of a message that had been delivered before
     /// @param longestMillis from a delivery to its reply, among the occurrences
     public record Episode(
-            long count, long queued, long replies, long firstMillis, long lastMillis, long longestMillis) {}
+            long count,
+            long queued,
+            long retried,
+            long replies,
+            long firstMillis,
+            long lastMillis,
+            long longestMillis) {}
 
     /// @param holders the oldest first
     /// @param isPartial whether earlier holders were forgotten

@@ -27,7 +27,13 @@ public final class Conduct {
 
     /// @param repliesBefore the reader's, before the first occurrence
     private record Episode(
-            long count, long queued, long repliesBefore, long firstMillis, long lastMillis, long longestMillis) {
+            long count,
+            long queued,
+            long retried,
+            long repliesBefore,
+            long firstMillis,
+            long lastMillis,
+            long longestMillis) {
         boolean isOver(long nowMillis) {
             return nowMillis - lastMillis > MemberEvidence.EPISODE_GAP.toMillis();
         }
@@ -65,21 +71,22 @@ public final class Conduct {
     /// @param wasQueued whether it spent most of that time on other messages
     void onLateAck(long nowMillis, long takenMillis, boolean wasQueued) {
         lateAcks++;
-        lateEpisode = extended(lateEpisode, nowMillis, takenMillis, wasQueued ? 1 : 0);
+        lateEpisode = extended(lateEpisode, nowMillis, takenMillis, wasQueued ? 1 : 0, 0);
     }
 
     /// Follows [#onReply].
-    void onRejected(long nowMillis, long takenMillis) {
+    void onRejected(long nowMillis, long takenMillis, int deliveries) {
         rejections++;
-        rejectionEpisode = extended(rejectionEpisode, nowMillis, takenMillis, 0);
+        rejectionEpisode = extended(rejectionEpisode, nowMillis, takenMillis, 0, deliveries > 1 ? 1 : 0);
     }
 
-    private Episode extended(@Nullable Episode episode, long nowMillis, long takenMillis, int queued) {
+    private Episode extended(@Nullable Episode episode, long nowMillis, long takenMillis, int queued, int retried) {
         return episode == null || episode.isOver(nowMillis)
-                ? new Episode(1, queued, replies - 1, nowMillis, nowMillis, takenMillis)
+                ? new Episode(1, queued, retried, replies - 1, nowMillis, nowMillis, takenMillis)
                 : new Episode(
                         episode.count + 1,
                         episode.queued + queued,
+                        episode.retried + retried,
                         episode.repliesBefore,
                         episode.firstMillis,
                         nowMillis,
@@ -100,6 +107,7 @@ public final class Conduct {
                 : new MemberEvidence.Episode(
                         episode.count,
                         episode.queued,
+                        episode.retried,
                         replies - episode.repliesBefore,
                         episode.firstMillis,
                         episode.lastMillis,

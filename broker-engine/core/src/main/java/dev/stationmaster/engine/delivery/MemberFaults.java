@@ -101,7 +101,7 @@ final class MemberFaults {
 
     void onRejected(DeliveryState.Entry entry, Reader reader, long nowTicks) {
         onReply(reader, nowTicks);
-        reader.conduct().onRejected(nowMillis(), (nowTicks - entry.sentTicks) / MILLI);
+        reader.conduct().onRejected(nowMillis(), (nowTicks - entry.sentTicks) / MILLI, entry.deliveries);
     }
 
     /// Call it before the negative ack takes effect.

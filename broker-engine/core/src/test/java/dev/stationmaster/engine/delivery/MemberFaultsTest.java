@@ -54,6 +54,18 @@ class MemberFaultsTest {
     }
 
     @Test
+    void aRejectionAfterARetryIsCountedApart() {
+        world.store("S", "s", 2);
+        reply(1, "worker", pull(1, "worker", 1).getFirst(), "+TERM");
+        reply(1, "worker", pull(1, "worker", 1).getFirst(), "-NAK");
+        reply(1, "worker", pull(1, "worker", 1).getFirst(), "+TERM");
+
+        assertThat(member(1).rejections())
+                .extracting(Episode::count, Episode::retried)
+                .containsExactly(2L, 1L);
+    }
+
+    @Test
     void anAckAfterTheAckWaitIsNotLateIfTheMessageWasNotDeliveredAgain() {
         world.store("S", "s", 1);
         Message first = pull(1, "slow", 1).getFirst();
