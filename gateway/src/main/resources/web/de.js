@@ -331,7 +331,7 @@ export const de = {
       cause: (queue, reason) => `Aus Queue ${queue} (${reason})`,
       holder: queue => `jetzt in ${queue}`,
       forbidden: 'jetzt in einer Queue ohne Leserecht',
-      moveBack: 'Zurückverschieben ist in der Konsole oder mit stationmaster dls move-back möglich.',
+      moveBack: 'Erneutes Senden ist in der Konsole oder mit stationmaster dls move-back möglich.',
       unknown: 'Die Anzahl der Dead Letters ist unbekannt.',
       unreadable: queue => `Queue ${queue} kann gerade nicht gelesen werden.`,
       unlisted: 'Sie können gerade nicht gelesen werden.',

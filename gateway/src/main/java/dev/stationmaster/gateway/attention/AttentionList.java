@@ -206,6 +206,7 @@ public final class AttentionList {
                 given.remedy(),
                 given.command(),
                 mayMark(item.station(), rights),
-                given.service()));
+                given.service(),
+                given.message()));
     }
 }

@@ -142,7 +142,7 @@ record LoopRules(ObservedGroup group, Rights rights) {
                         IncidentKinds.RETRY_LOOP,
                         returning,
                         count,
-                        verb + message(returning) + " " + times(count, returning) + " in " + span + ".")
+                        verb + message(returning) + ", " + times(count, returning) + " in " + span + ".")
                 .remedy(MemberRemedies.forRetryLoop(client), limitCommand(client)));
     }
 
@@ -160,8 +160,8 @@ record LoopRules(ObservedGroup group, Rights rights) {
         if (group.figures().maxDeliver() > 0 || count < TIMEOUTS_MIN || isOver(ignoring)) {
             return Optional.empty();
         }
-        String predicate = "received " + message(ignoring) + " " + times(count, ignoring)
-                + " and did not acknowledge it within the ack wait of " + Phrases.span(group.ackWaitMillis()) + ".";
+        String predicate = "received " + message(ignoring) + ", " + times(count, ignoring)
+                + ", and did not acknowledge it within the ack wait of " + Phrases.span(group.ackWaitMillis()) + ".";
         return Optional.of(item(IncidentKinds.RETRY_LOOP, ignoring, count, predicate)
                 .remedy(
                         MemberRemedies.forIgnoredMessage(ignoring.getFirst().client()),
@@ -184,6 +184,7 @@ record LoopRules(ObservedGroup group, Rights rights) {
 
     private Item.Builder item(String kind, List<Holding> holders, long count, String predicate) {
         return group.item(kind, holders.stream().map(Holding::client).toList(), predicate, rights)
+                .message(holders.getFirst().partition(), holders.getFirst().sequence())
                 .count(count)
                 .sinceMillis(firstMillis(holders))
                 .latestMillis(lastMillis(holders))

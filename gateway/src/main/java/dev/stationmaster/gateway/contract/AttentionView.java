@@ -275,6 +275,7 @@ public record AttentionView(
             private String remedy = "";
             private List<String> command = List.of();
             private @Nullable Service service;
+            private @Nullable MessagePosition message;
 
             private Builder(String kind, String severity, String text) {
                 this.kind = kind;
@@ -370,6 +371,11 @@ public record AttentionView(
                 return this;
             }
 
+            public Builder message(int partition, long sequence) {
+                message = new MessagePosition(partition, sequence);
+                return this;
+            }
+
             public Item build() {
                 String named =
                         subject == null ? Details.of(station, group, exchange).subject() : subject;
@@ -390,7 +396,7 @@ public record AttentionView(
                         stations,
                         nodes,
                         exchange,
-                        new Details("", named, sinceMillis, remedy, command, false, service));
+                        new Details("", named, sinceMillis, remedy, command, false, service, message));
             }
         }
     }
@@ -404,6 +410,7 @@ public record AttentionView(
     /// @param command the arguments of a `stationmaster` command that helps; may be empty
     /// @param expectable whether the caller may mark it as expected
     /// @param service that is at fault; null if the problem names none
+    /// @param message of the item's station that keeps failing; null if the problem names none
     public record Details(
             String check,
             String subject,
@@ -411,12 +418,13 @@ public record AttentionView(
             String remedy,
             List<String> command,
             boolean expectable,
-            @Nullable Service service) {
+            @Nullable Service service,
+            @Nullable MessagePosition message) {
         public Details {
             command = List.copyOf(command);
         }
 
-        /// Without a service.
+        /// Without a service and a message.
         public Details(
                 String check,
                 String subject,
@@ -424,7 +432,7 @@ public record AttentionView(
                 String remedy,
                 List<String> command,
                 boolean expectable) {
-            this(check, subject, sinceMillis, remedy, command, expectable, null);
+            this(check, subject, sinceMillis, remedy, command, expectable, null, null);
         }
 
         private static Details of(String station, String group, @Nullable DroppingExchange exchange) {
@@ -432,6 +440,9 @@ public record AttentionView(
             return new Details("", subject, null, "", List.of(), false);
         }
     }
+
+    /// Where a message is stored in its station.
+    public record MessagePosition(int partition, long sequence) {}
 
     /// The clients that a problem is about.
     ///

@@ -44,16 +44,28 @@ public record Conclusion(String text, String tone) {
         return result.scope() != null && result.scope().restricted() ? "restricted" : "certain";
     }
 
-    /// A duplicate delivery comes with what it has led to.
+    /// A duplicate or failed delivery comes with what it has led to, or may have.
     private static String clauseOf(Hop hop, FollowView result) {
         String clause = hop.outcome().orElseThrow().clause();
         for (Hop next : hop.next()) {
             long count = countIn(next.station(), result);
-            if (hop.has(Kind.DUPLICATED) && next.link() != Hop.Link.NONE && count > countIn(hop.station(), result)) {
+            if ((hop.has(Kind.DUPLICATED) || hop.has(Kind.FAILED))
+                    && next.link() != Hop.Link.NONE
+                    && count > Math.max(1, countIn(hop.station(), result))) {
                 return t("followid.end.copies", clause, next.label(), count);
             }
         }
-        return clause;
+        List<String> unsearched = hop.has(Kind.FAILED) ? unreached(Stream.of(hop)) : List.of();
+        return unsearched.isEmpty() ? clause : t("followid.end.unsearched", clause, FollowText.names(unsearched));
+    }
+
+    private static List<String> unreached(Stream<Hop> consumers) {
+        return consumers
+                .flatMap(hop -> hop.next().stream())
+                .filter(next -> next.link() == Hop.Link.NOT_TAKEN)
+                .map(Hop::label)
+                .distinct()
+                .toList();
     }
 
     private static long countIn(String station, FollowView result) {
@@ -87,8 +99,14 @@ public record Conclusion(String text, String tone) {
                     && gaps.stream().allMatch(gap -> gap.cause().equals(Gap.CONSUMED))) {
                 List<String> queues =
                         gaps.stream().map(gap -> StationName.of(gap.station())).toList();
+                boolean mayContinue = unreached(consumers.stream()).stream().anyMatch(queues::contains);
                 return new Conclusion(
-                        t("followid.completed.consumed", names, last.label(), FollowText.names(queues)), "ok");
+                        t(
+                                mayContinue ? "followid.end.unrecorded" : "followid.completed.consumed",
+                                names,
+                                last.label(),
+                                FollowText.names(queues)),
+                        mayContinue ? "faint" : "ok");
             }
         }
         return new Conclusion(

@@ -55,9 +55,15 @@ public final class FollowPath {
         hits.values().forEach(this::addStep);
         NextHops next = new NextHops(result, topology);
         for (Hop consumer : consumers) {
-            if (consumer.has(Kind.ACKNOWLEDGED)) {
-                Hit input = hits.getOrDefault(consumer.station(), List.of()).getFirst();
-                next.add(consumer, input).forEach(station -> markReached(station, input));
+            // A queue that has dead-lettered its message has no hit.
+            for (Hit input : hits.getOrDefault(consumer.station(), List.of()).stream()
+                    .limit(1)
+                    .toList()) {
+                if (consumer.has(Kind.ACKNOWLEDGED)) {
+                    next.add(consumer, input).forEach(station -> markReached(station, input));
+                } else if (consumer.has(Kind.FAILED)) {
+                    next.addUnsearched(consumer, input).forEach(station -> markReached(station, input));
+                }
             }
         }
     }
@@ -209,7 +215,7 @@ public final class FollowPath {
                 t("followid.box." + death.reason()),
                 t(
                         "followid.end.failed",
-                        t("followid.failure." + death.reason(), failed.label()),
+                        t("followid.failure." + death.reason(), failed.label(), 1),
                         t("followid.fate.parked", StationName.of(hit.station())))));
         return failed;
     }
@@ -230,7 +236,8 @@ public final class FollowPath {
         }
         Optional<String> sole = topology.solePublisher(step.station());
         sole.ifPresent(name -> inferredProducers.put(step.station(), name));
-        String name = producer.isEmpty() ? sole.orElse("") : GroupLabel.ofProducer(producer);
+        String name = sole.filter(client -> producer.isEmpty() || GroupLabel.isOfClient(producer, client))
+                .orElseGet(() -> GroupLabel.ofProducer(producer));
         Hop previous = lastHop().orElse(null);
         if (name.isEmpty()) {
             append(previous, step, Link.NONE);

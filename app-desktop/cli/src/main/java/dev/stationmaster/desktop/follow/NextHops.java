@@ -33,24 +33,38 @@ record NextHops(FollowView result, Topology topology) {
                                 && outputs.contains(hit.station())
                                 && hit.message().storedMillis()
                                         >= input.message().storedMillis());
-        List<String> missing = outputs.stream()
-                .filter(station ->
-                        result.hits().stream().noneMatch(hit -> hit.station().equals(station)))
-                .toList();
+        List<String> missing = outputs.stream().filter(this::isMissing).toList();
         FollowView.Scope scope = result.scope();
         if (isPassedOn || missing.isEmpty() || result.next() != null || scope == null) {
             return outputs;
         }
-        for (String station : missing) {
-            String caption = gapIn(station, input)
-                    .map(gap -> t(gap.cause().equals(Gap.CONSUMED) ? "followid.box.consumed" : "followid.box.gap"))
-                    .orElse(t("followid.box.missing"));
-            consumer.add(Hop.ofStation(station, StationName.of(station), caption), Link.NOT_TAKEN);
-        }
+        missing.forEach(station -> addMissing(consumer, station, input));
         if (missing.stream().allMatch(station -> gapIn(station, input).isEmpty())) {
             consumer.note(outcome(consumer, input, missing, scope, clients));
         }
         return outputs;
+    }
+
+    /// Adds the stations that could not be searched behind a consumer that failed, which may have published first.
+    ///
+    /// @return all stations that the consumer publishes to
+    Set<String> addUnsearched(Hop consumer, Hit input) {
+        Set<String> outputs = topology.outputs(topology.consumers(consumer.station(), consumer.group()));
+        outputs.stream()
+                .filter(station -> isMissing(station) && gapIn(station, input).isPresent())
+                .forEach(station -> addMissing(consumer, station, input));
+        return outputs;
+    }
+
+    private boolean isMissing(String station) {
+        return result.hits().stream().noneMatch(hit -> hit.station().equals(station));
+    }
+
+    private void addMissing(Hop consumer, String station, Hit input) {
+        String caption = gapIn(station, input)
+                .map(gap -> t(gap.cause().equals(Gap.CONSUMED) ? "followid.box.consumed" : "followid.box.gap"))
+                .orElse(t("followid.box.missing"));
+        consumer.add(Hop.ofStation(station, StationName.of(station), caption), Link.NOT_TAKEN);
     }
 
     private Outcome outcome(

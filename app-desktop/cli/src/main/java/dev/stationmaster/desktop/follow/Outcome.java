@@ -89,7 +89,7 @@ public record Outcome(Kind kind, String caption, String clause) {
         String state = delivery.dispositionOrState();
         String clause = t(
                 "followid.end.failed",
-                FollowText.withReason(t("followid.failure." + how, consumer), hit),
+                FollowText.withReason(t("followid.failure." + how, consumer, deliveries.count()), hit),
                 t("followid.fate." + state, StationName.of(hit.station())));
         return new Outcome(
                 Kind.FAILED,

@@ -82,9 +82,11 @@ class FollowPathTest {
 
         next = null;
         gaps.add(new Gap(Gap.CONSUMED, "shipped", 0, NOW));
-        assertThat(path(ORDER, PAYMENT).conclusion().text())
-                .startsWith("It completed as far as is recorded")
-                .endsWith("no history is kept in shipped.");
+        assertThat(path(ORDER, PAYMENT).conclusion())
+                .isEqualTo(new Conclusion(
+                        "warehouse acknowledged it in paid. Whether it reached shipped is unknown, because no history is"
+                                + " kept there.",
+                        "faint"));
 
         gaps.add(new Gap(Gap.UNAVAILABLE, "shipped", 2, null));
         assertThat(path(ORDER, PAYMENT).conclusion().text())
@@ -119,6 +121,24 @@ class FollowPathTest {
                         .text())
                 .isEqualTo("payment-service rejected it (no amount); it is a dead letter of orders, resent by ann with"
                         + " a->b: failed again.");
+    }
+
+    @Test
+    void aServiceThatFailedMayHavePublishedAtEachDelivery() {
+        Hit failed = delivered(hit("paid", 2_000, "payment-service", "stock", "discarded"), 3, 3);
+        String failure =
+                "warehouse received it 3 times and rejected it; it is not delivered again, and paid keeps no dead letters";
+        assertThat(path(failed).conclusion().text()).isEqualTo(failure + ".");
+        assertThat(path(failed, SHIPMENT, hit("shipped", 4_000, "", "notifier", "acknowledged"))
+                        .conclusion()
+                        .text())
+                .isEqualTo(failure + ", and shipped has 2 messages with this ID.");
+
+        gaps.add(new Gap(Gap.CONSUMED, "shipped", 0, NOW));
+
+        assertThat(path(failed).conclusion().text())
+                .isEqualTo(failure + ". Whether anything was first sent on to shipped is unknown.");
+        assertThat(path(failed).gaps()).isEqualTo(gaps);
     }
 
     @Test

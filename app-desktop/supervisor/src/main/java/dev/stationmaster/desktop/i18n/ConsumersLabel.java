@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /// a group that is stored as `amqp`.
 public final class ConsumersLabel {
     private static final String QUEUE_GROUP = "amqp";
-    private static final Pattern MENTION = Pattern.compile("\\b([Gg])roup amqp(?![\\w-]|\\.\\w)");
+    private static final Pattern MENTION = Pattern.compile("\\b(?:[Cc]onsumer )?[Gg]roup amqp(?![\\w-]|\\.\\w)");
 
     private ConsumersLabel() {}
 
@@ -25,6 +25,7 @@ public final class ConsumersLabel {
     /// A text of the gateway, without that group's stored name and without hashed names.
     public static String inText(String text) {
         return MENTION.matcher(StationName.inText(text))
-                .replaceAll(match -> t(match.group(1).equals("G") ? "group.amqp.subject" : "group.amqp.object"));
+                .replaceAll(match ->
+                        t(Character.isUpperCase(match.group().charAt(0)) ? "group.amqp.subject" : "group.amqp.object"));
     }
 }

@@ -45,6 +45,8 @@ class IncidentFailoverTest {
             assertThat(gaps).isEmpty();
             assertThat(loop(view(cluster.api)).orElseThrow().text())
                     .startsWith(stage.suspect() + " requeued message 2");
+            assertThat(loop(view(cluster.api)).orElseThrow().details().message())
+                    .isEqualTo(new AttentionView.MessagePosition(1, 2));
             assertThat(viewOf("outsider", "other-*").toString()).doesNotContain(stage.prefix);
             assertThat(loop(viewOf("insider", station))).isPresent();
             assertThat(stage.failures).isEmpty();

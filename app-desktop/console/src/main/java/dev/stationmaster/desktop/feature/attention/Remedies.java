@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.i18n.ExchangeText;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.AttentionModel;
@@ -108,6 +109,11 @@ public final class Remedies {
                         new Remedy("max-deliveries", t("attention.max-deliveries"), () -> changeLimits.accept(item)));
             }
         }
+        AttentionView.MessagePosition message = item.details().message();
+        if (message != null) {
+            offered.add(open(
+                    "message", new Place.Messages(item.station(), message.partition(), "seq:" + message.sequence())));
+        }
         if (item.kind().equals(IncidentKinds.REJECTIONS) && command.indexOf("dls") == 0) {
             offered.add(open("dead-letters", new Place.DeadLetters(item.station())));
         }
@@ -185,7 +191,13 @@ public final class Remedies {
     private Remedy subject(Item item) {
         return item.group().isEmpty()
                 ? open("station", new Place.Station(item.station()))
-                : open("group", new Place.Group(item.station(), item.group()));
+                : new Remedy(
+                        "group",
+                        t(
+                                GroupLabel.isOfQueue(item.station(), item.group())
+                                        ? "attention.open.queue"
+                                        : "attention.open.group"),
+                        () -> desk.navigator().go(new Place.Group(item.station(), item.group())));
     }
 
     private Remedy open(String id, Place place) {

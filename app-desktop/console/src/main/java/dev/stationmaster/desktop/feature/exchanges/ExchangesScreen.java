@@ -245,6 +245,18 @@ public final class ExchangesScreen extends ModelScreen<ExchangesModel> {
                         Figures.count(queues + graph.queuesOmitted()));
     }
 
+    /// Explains the wildcards if a binding with `*` did not match.
+    private static String describe(ExchangeRoute route, ExchangeGraph graph, ExchangeInfo exchange) {
+        boolean missesWildcard = exchange.type().equals("topic")
+                && graph.edges().stream()
+                        .filter(edge -> edge.from().equals(exchange.name())
+                                && edge.keys().stream().anyMatch(key -> key.contains("*")))
+                        .anyMatch(edge -> route.graph().edges().stream()
+                                .noneMatch(taken -> taken.from().equals(edge.from())
+                                        && taken.to().equals(edge.to())));
+        return missesWildcard ? t("exchanges.route.wildcards", ExchangeText.route(route)) : ExchangeText.route(route);
+    }
+
     private void showResult(ExchangeGraph graph, String chosen) {
         ExchangeInfo exchange = graph.exchange(chosen).orElse(null);
         if (exchange == null) {
@@ -263,7 +275,8 @@ public final class ExchangesScreen extends ModelScreen<ExchangesModel> {
             switch (model.route().state()) {
                 case ViewState.Fresh<ExchangeRoute> fresh ->
                     bar.showResult(
-                            ExchangeText.route(fresh.value()), fresh.value().reachesNothing());
+                            describe(fresh.value(), graph, exchange),
+                            fresh.value().reachesNothing());
                 case ViewState.Failed<ExchangeRoute> failed ->
                     bar.showResult(failed.problem().message(), true);
                 case ViewState.Stale<ExchangeRoute> stale ->

@@ -366,7 +366,7 @@ public final class GroupScreen implements Screen {
                 : Severity.tone(problems.getFirst().severity());
 
         String settings = t(
-                "group.settings",
+                GroupLabel.isOfQueue(row.station(), row.group()) ? "group.settings.queue" : "group.settings",
                 row.members(),
                 Figures.span(view.settings().ackWaitMillis()),
                 view.settings().maxDeliver() < 0

@@ -119,7 +119,7 @@ final class JourneyStory {
             if (!leadsToDeadLetter) {
                 stops.add(new Stop(
                         isDelivery && !step.member().isEmpty()
-                                ? GroupLabel.ofProducer(step.member())
+                                ? t("journey.what.delivered.to", GroupLabel.ofProducer(step.member()))
                                 : name(step.what()),
                         isDelivery && step.deliveries() > 1
                                 ? t("journey.after.again", after, step.deliveries())

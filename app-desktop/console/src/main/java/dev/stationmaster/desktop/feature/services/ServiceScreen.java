@@ -89,7 +89,7 @@ public final class ServiceScreen extends ModelScreen<ServiceModel> {
         VBox.setVgrow(states, Priority.ALWAYS);
         Node banner = verdict.apply(model.stateProperty().map(state -> scope(name, state.best())));
         root.getChildren().addAll(head, banner, states);
-        life.follow(model.stateProperty(), state -> state.best().ifPresent(snapshot -> show(snapshot.report())));
+        life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
     }
 
     /// The problems that name the service are shown even if the map cannot be read.
@@ -229,7 +229,8 @@ public final class ServiceScreen extends ModelScreen<ServiceModel> {
         };
     }
 
-    private void show(ServiceReport report) {
+    private void show(ServiceModel.Snapshot snapshot) {
+        ServiceReport report = snapshot.report();
         Service service = report.service();
         Vertex vertex = service.vertex();
         head.rename(service.name());
@@ -261,7 +262,9 @@ public final class ServiceScreen extends ModelScreen<ServiceModel> {
         setPlaceholder(instances, isAdministrator ? "service.instances.none" : "connections.forbidden");
         setPlaceholder(inputs, "service.inputs.none");
         setPlaceholder(outputs, "service.outputs.none");
-        setPlaceholder(failures, "service.failures.none");
+        boolean hasProblem = attention.all().items().stream()
+                .anyMatch(item -> snapshot.directory().concerns(item, service));
+        setPlaceholder(failures, hasProblem ? "service.failures.only" : "service.failures.none");
     }
 
     private static void setPlaceholder(TableView<?> table, String key) {

@@ -41,6 +41,7 @@ class ExchangesScreenTest extends WindowTest {
         type(robot, "#route-headers", "size=5");
         type(robot, "#route-key", "typo");
         awaitText(robot, "#route-result", "Reaches no queue");
+        awaitText(robot, "#route-result", "* matches exactly one word");
 
         robot.interact(robot.lookup("#act-exchange-send").queryButton()::fire);
         seen(robot, "#send-priority");

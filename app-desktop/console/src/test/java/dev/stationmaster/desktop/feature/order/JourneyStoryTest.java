@@ -50,7 +50,7 @@ class JourneyStoryTest {
                 new Step(What.ACKED, 31_090, "b-1", 2, 1));
         assertThat(story.lines().getFirst().stops())
                 .extracting(Stop::above)
-                .containsExactly("b-2", "no ack", "b-1", "acknowledged");
+                .containsExactly("to b-2", "no ack", "to b-1", "acknowledged");
         assertThat(story.summary().orElseThrow().text())
                 .isEqualTo("Redelivered in billing: delivery 2 went to b-1 after 30 s, behind 7 newer messages.");
         assertThat(story.coverage()).isEqualTo("All deliveries of this message were recorded.");

@@ -97,6 +97,22 @@ class VerdictScreensTest {
 
         assertThat(place()).isEqualTo(new Place.Service("Thermostat-Kitchen"));
         assertThat(texts("#attention-banner")).contains(refused.text());
+        assertThat(texts("#service-failures")).contains("Nothing was found besides the problem above");
+    }
+
+    @Test
+    void aLoopLeadsToItsMessage() throws Exception {
+        Item loop = fault(IncidentKinds.RETRY_LOOP, "tax", "nats")
+                .station("orders")
+                .group("tax")
+                .message(2, 7)
+                .build();
+        link.attention = () -> listOf(loop);
+
+        go(new Place.Service("tax"));
+        keyboard.activate("attention-worst-message");
+
+        assertThat(place()).isEqualTo(new Place.Messages("orders", 2, "seq:7"));
     }
 
     @Test
