@@ -1,10 +1,11 @@
-// A shop produces orders. The group "billing" bills them, and moves an invalid one to the dead letters.
+// A shop produces orders. The group "billing" bills them.
+// With `npm start -- --invalid`, one order is invalid and becomes a dead letter.
 import { memphis } from "memphis-dev";
 
 const STATION = "example-orders";
 const ORDERS = [
   { id: 1, amount: 25 },
-  { id: 2, amount: "12.50" },
+  { id: 2, amount: process.argv.includes("--invalid") ? "12.50" : 12.5 },
   { id: 3, amount: 40 },
 ];
 

@@ -62,7 +62,7 @@ class ExampleProjectsTest {
                     "billing",
                     List.of(
                             "billed order 1: 25 EUR",
-                            "rejected order 2: amount is not a number",
+                            "billed order 2: 12.5 EUR",
                             "billed order 3: 40 EUR")),
             new Project(
                     "python",
@@ -138,6 +138,16 @@ class ExampleProjectsTest {
     }
 
     @LongRunOnly
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Test
+void theNodeExampleRejectsAnInvalidOrder() throws IOException {
+install(PROJECTS.getFirst(), directory);
+String command = String.join(" ", Product.command("run", "--", "npm", "start", "--", "--invalid"));
+
+assertThat(succeeds(directory, command, ProcessCluster.ENVIRONMENT)).contains("rejected order 2: amount is not a number");
+}
+
+@LongRunOnly
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     @Test
     void theExamplesAndTheSampleRunForTenMinutesWithoutAFalseAlarm() throws Exception {
@@ -158,8 +168,7 @@ class ExampleProjectsTest {
                 .start();
         try {
             assertThat(ProblemFreeRun.problemsDuring(data, applications))
-                    .as("only the order that one example rejects in each run")
-                    .containsOnlyKeys("dead-letters example-orders", "rejections example-orders");
+                    .isEmpty();
             assertThat(sample.isAlive()).as("the sample runs").isTrue();
         } finally {
             sample.destroy();
