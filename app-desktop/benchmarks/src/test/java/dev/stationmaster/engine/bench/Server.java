@@ -95,10 +95,12 @@ final class Server implements AutoCloseable {
     }
 
     List<ProcessHandle> processes() throws IOException {
-        return up.isPresent()
-                ? up.get().processes()
-                : nodes.stream().map(ServerNode::process).toList();
-    }
+        return up.isPresent() ? up.get().processes() : nodeProcesses();
+}
+
+List<ProcessHandle> nodeProcesses() {
+return nodes.stream().map(ServerNode::process).toList();
+}
 
     /// CPU time of all processes so far.
     double cpuSeconds() throws IOException {

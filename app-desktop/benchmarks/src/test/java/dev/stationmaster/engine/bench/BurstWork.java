@@ -1,0 +1,83 @@
+package dev.stationmaster.engine.bench;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The memory of a new cluster's nodes before, in and after a burst.
+record BurstWork(int nodes) implements Work {
+    private static final String PEAK = "peak memory, MB";
+    private static final String AFTER = "memory two minutes later, MB";
+    private static final int BURST_SECONDS = 15;
+    private static final int REST_SECONDS = 120;
+    private static final int WINDOW = 4_000;
+    private static final int CHUNK = 40_000;
+
+    @Override
+    public String name() {
+        return "burst-" + nodes;
+    }
+
+    @Override
+    public String what() {
+        return "15 s of 1 KB publishes, 4,000 in flight, on a new cluster; resident size of its nodes; replicas: "
+                + nodes;
+    }
+
+    @Override
+    public List<Bar> bars() {
+        return List.of();
+    }
+
+    @Override
+    public List<Headline> headlines() {
+        String label = (nodes == 1 ? "one node" : "three replicas") + ", burst, ";
+        return List.of(new Headline(PEAK, label + PEAK), new Headline(AFTER, label + AFTER));
+    }
+
+    @Override
+    public boolean warmsUp() {
+        return false;
+    }
+
+    @Override
+    public Map<String, Double> round(Lab lab, ServerKind kind) throws Exception {
+        lab.stopShared();
+        Path store = lab.newStore(kind);
+        try (Server server = lab.startUp(kind, store, nodes)) {
+            Ready.await(server, "ready");
+            return measure(lab, server);
+        } finally {
+            lab.delete(store);
+        }
+    }
+
+    private static Map<String, Double> measure(Lab lab, Server server) throws Exception {
+        Map<String, Double> figures = new LinkedHashMap<>();
+        try (Streams stream = Streams.create(server);
+                Driver driver = new JavaDriver(server.kind(), JavaDriver.connect(server))) {
+            figures.put("memory before, MB", megabytes(server, "VmRSS:"));
+
+            AtomicLong acknowledged = new AtomicLong();
+            Watch watch = Watch.start(server);
+            while (watch.seconds() < lab.scaled(BURST_SECONDS)) {
+                driver.publish(1_024, CHUNK, WINDOW, acknowledged);
+            }
+            figures.put("messages/s", acknowledged.get() / watch.seconds());
+            stream.requireStored(acknowledged.get());
+
+            lab.settle(REST_SECONDS);
+            server.requireAlive();
+            figures.put(PEAK, megabytes(server, "VmHWM:"));
+            figures.put(AFTER, megabytes(server, "VmRSS:"));
+        }
+        return figures;
+    }
+
+    private static double megabytes(Server server, String field) throws IOException {
+        return ProcessCounters.statusKilobytes(server.nodeProcesses(), field) / 1024.0;
+    }
+}
