@@ -29,7 +29,9 @@ import org.slf4j.LoggerFactory;
 public final class UserAdmin {
     private static final Logger log = LoggerFactory.getLogger(UserAdmin.class);
     private static final Pattern NAME = Pattern.compile("(?!\\.+$)[a-z0-9_.@-]{1,60}");
-    private static final Pattern STATIONS = Pattern.compile("(\\$srv\\.)?[a-z0-9_.*-]{1,120}");
+    /// The names of exchanges can have a colon, but a name must not be mistaken for another kind of pattern.
+    private static final Pattern STATIONS = Pattern.compile("(?!publish:|topic:)(\\$srv\\.)?[a-z0-9_.:*-]{1,120}");
+
     public static final int PATTERNS_MAX = 200;
     private static final int AVATARS = 8;
 
@@ -239,7 +241,7 @@ public final class UserAdmin {
             });
         } else if (!isValidPattern(pattern)) {
             throw refused(
-                    "Invalid pattern \"" + pattern + "\" (expected: 1 to 120 characters from a-z, 0-9, _ . - and *,"
+                    "Invalid pattern \"" + pattern + "\" (expected: 1 to 120 characters from a-z, 0-9, _ . : - and *,"
                             + " optionally prefixed with $srv.; or a topic filter such as devices/%u/#)");
         }
     }

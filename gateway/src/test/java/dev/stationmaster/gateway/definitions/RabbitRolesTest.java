@@ -8,6 +8,7 @@ import dev.stationmaster.gateway.contract.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,6 +115,25 @@ class RabbitRolesTest {
         assertThat(role.mayRead("vhost.bank.jobs") || role.mayWrite("vhost.bank.jobs"))
                 .isFalse();
         assertThat(omissions).hasSize(2).allMatch(omission -> omission.reason().contains("other virtual host"));
+    }
+
+    @Test
+    void anExchangeWithAColonIsAllowedByNameUnlessThatIsAnotherKindOfPattern() {
+        List<Map<String, String>> exchanges = Stream.of("Orders.Contracts:OrderPaid", "publish:Orders", "topic:Orders")
+                .map(name -> Map.of("name", name, "vhost", "/"))
+                .toList();
+        RabbitExport export = RabbitExport.of(
+                Map.of(
+                        "exchanges",
+                        exchanges,
+                        "permissions",
+                        List.of(permission("/", "Orders.*", "Orders.*", "Orders.*"))),
+                null);
+
+        Role role = new RabbitRoles(export, _ -> new RolePrefix("", "vhost."), STATIONS).of("app", omissions);
+
+        assertThat(role.allowWrite()).containsExactly("orders.contracts:orderpaid");
+        assertThat(role.allowRead()).containsExactly("orders.contracts:orderpaid");
     }
 
     @Test

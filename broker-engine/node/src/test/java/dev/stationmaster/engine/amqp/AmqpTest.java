@@ -99,7 +99,7 @@ class AmqpTest {
                         .headers(headers)
                         .deliveryMode(2)
                         .contentType("a/b")
-                        .userId(ROOT)
+                        .userId("Root")
                         .build(),
                 body);
         second.waitForConfirmsOrDie(TIMEOUT.toMillis());
@@ -111,6 +111,7 @@ class AmqpTest {
         assertThat(delivery.getBody()).isEqualTo(body);
         assertThat(delivery.getEnvelope().getRoutingKey()).isEqualTo("orders");
         assertThat(delivery.getProperties().getDeliveryMode()).isEqualTo(2);
+        assertThat(delivery.getProperties().getUserId()).isEqualTo("Root");
         assertThat(delivery.getProperties().getHeaders())
                 .containsEntry("count", (short) 7)
                 .containsEntry("nested", headers.get("nested"));

@@ -14,6 +14,7 @@ import dev.stationmaster.engine.stationclient.TopicAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -187,8 +188,12 @@ final class ChannelPublisher {
     private Envelope prepare(Envelope sent) {
         MessageProperties properties = sent.properties();
         String user = scope.client().identity().user();
+        // A login ignores the case of the name too.
         if (properties.has(Property.USER_ID)
-                && !properties.text(Property.USER_ID).equals(Optional.of(user))) {
+                && properties
+                        .text(Property.USER_ID)
+                        .filter(id -> id.equals(user) || id.toLowerCase(Locale.ROOT).equals(user))
+                        .isEmpty()) {
             throw AmqpException.precondition("the property user_id is '"
                     + properties.text(Property.USER_ID).orElse("") + "', but the connection's user is '" + user + "'");
         }
