@@ -145,9 +145,16 @@ public final class BareConfigFile {
                         .timeout()
                         .or(() -> tls.map(settings -> settings.timeout().plusSeconds(1))));
         Optional<RouteSettings> cluster =
-                ClusterSection.read(root, storage.jetstream().enabled());
+                ClusterSection.read(root, storage.jetstream().enabled() && !storage.isDefault());
         LeafSettings leafs = LeafSection.read(root, authorization);
         String serverName = root.get("server_name").text();
+        if (storage.isDefault()
+                && cluster.isPresent()
+                && (serverName.isEmpty() || cluster.get().name().isEmpty())) {
+            // nats-server starts with such a file, because JetStream is off by default there.
+            root.get("cluster").warn("runs without JetStream, which requires 'server_name' and 'cluster.name'");
+            storage = storage.disabled();
+        }
         String advertise = advertise(root.get("client_advertise"));
         Duration lameDuckDuration = lameDuckDuration(root.get("lame_duck_duration"));
         Duration lameDuckGrace = root.get("lame_duck_grace_period").duration().orElse(Duration.ofSeconds(10));

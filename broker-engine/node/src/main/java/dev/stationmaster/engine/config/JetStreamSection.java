@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// `jetstream: {store_dir, domain, max_mem, max_file}`, or true or false; and `store_dir` and `sync` at the top level.
-record JetStreamSection(JetStream jetstream, Optional<Path> store, Sync sync) {
+///
+/// @param isDefault whether the file does not mention `jetstream`
+record JetStreamSection(JetStream jetstream, boolean isDefault, Optional<Path> store, Sync sync) {
     private static final Pattern DOMAIN = Pattern.compile("[^.*>\\s]*");
     private static final long UNLIMITED = -1;
 
@@ -16,7 +18,8 @@ record JetStreamSection(JetStream jetstream, Optional<Path> store, Sync sync) {
         Optional<Path> store = root.get("store_dir", "storedir").path();
         Sync sync = sync(root.getUnlessVariable("sync"));
         if (!setting.isMap()) {
-            return new JetStreamSection(new JetStream(isEnabled(setting), "", UNLIMITED, UNLIMITED), store, sync);
+            return new JetStreamSection(
+                    new JetStream(isEnabled(setting), "", UNLIMITED, UNLIMITED), !setting.isPresent(), store, sync);
         }
         Section section = setting.section();
         section.reject(
@@ -59,8 +62,13 @@ record JetStreamSection(JetStream jetstream, Optional<Path> store, Sync sync) {
                         domain.text(),
                         sizeLimit(section.get("max_mem", "max_memory_store", "max_mem_store")),
                         sizeLimit(section.get("max_file", "max_file_store"))),
+                false,
                 section.get("store_dir", "storedir", "store").path().or(() -> store),
                 sync);
+    }
+
+    JetStreamSection disabled() {
+        return new JetStreamSection(new JetStream(false, "", UNLIMITED, UNLIMITED), isDefault, store, sync);
     }
 
     /// True if the setting is absent.

@@ -47,6 +47,18 @@ class BareConfigFileTest {
     }
 
     @Test
+    void aClusterWithoutNamesRunsWithoutJetStreamAsInNatsServer() throws IOException {
+        BareConfig unnamed = read("{\"cluster\": {\"port\": 6222, \"routes\": []}}");
+        BareConfig named = read("{\"server_name\": \"n\", \"cluster\": {\"name\": \"c\", \"port\": 6222}}");
+
+        assertThat(unnamed.jetstream().enabled()).isFalse();
+        assertThat(unnamed.cluster()).isPresent();
+        assertThat(unnamed.warnings()).singleElement().asString().contains("'cluster' runs without JetStream");
+        assertThat(named.jetstream().enabled()).isTrue();
+        assertThat(named.warnings()).isEmpty();
+    }
+
+    @Test
     void everyServedKeyIsRead() throws IOException {
         BareConfig config = read("""
                 {"port": 4333, "host": "0.0.0.0", "http_port": 8333, "store_dir": "/tmp/x", "jetstream": false, "sync": "interval",
@@ -187,8 +199,8 @@ class BareConfigFileTest {
                 "{\"tls\": {\"verify_and_map\": true}} | 'tls.verify_and_map' is not supported",
                 "{\"accounts\": {\"A\": {\"jetstream\": {\"max_streams\": -2}}}} | 'accounts.A.jetstream.max_streams' must be",
                 "{\"operator\": \"eyJ\", \"resolver\": \"URL\"} | 'resolver' must be MEMORY",
-                "{\"cluster\": {\"name\": \"c\"}} | requires a unique 'server_name'",
-                "{\"server_name\": \"n\", \"cluster\": {}} | 'cluster.name' is required",
+                "{\"jetstream\": true, \"cluster\": {\"name\": \"c\"}} | requires a unique 'server_name'",
+                "{\"jetstream\": {}, \"server_name\": \"n\", \"cluster\": {}} | 'cluster.name' is required",
                 "{\"cluster\": {\"tls\": {}}} | 'cluster.tls' is not supported",
                 "{\"cluster\": {\"routes\": [\"u:secret@\"]}} | but is \"***@\"",
                 "{\"cluster\": {\"listen\": \"here:there\"}} | 'cluster.listen' must be a port",
