@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.replay;
 import dev.stationmaster.engine.contract.AmqpReplay;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.message.Feature;
+import dev.stationmaster.engine.message.MessageTopics;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
@@ -152,6 +153,7 @@ public final class ReplayKind implements JobKind {
             Choices.requireMaxCount(source.deadLetters(), count.messages());
         }
         requireEffect(MendQuery.edits(request.edits()), items);
+        boolean createsStation = to instanceof ReplayTarget.ToNewTopicStation;
         String summary = String.format(
                         Locale.ROOT,
                         "%s %s%,d message%s to %s.",
@@ -163,13 +165,17 @@ public final class ReplayKind implements JobKind {
                 + (source.deadLetters() != null && target.group() == null
                         ? " Each dead letter is deleted once it is stored there."
                         : "")
-                + firstProblem(items, to, request)
+                + (createsStation
+                        ? " This creates station " + MessageTopics.DEFAULT_STATION + "."
+                        : firstProblem(items, to, request))
                 + to.station()
                         .map(station -> noteOnLimits(station, target, versions))
                         .orElse("");
         String stationName = from != null
                 ? from.name()
-                : to.station().map(StationsReply.Station::name).orElse("");
+                : to.station()
+                        .map(StationsReply.Station::name)
+                        .orElse(createsStation ? MessageTopics.DEFAULT_STATION : "");
         return new Plan(
                 stationName,
                 count.messages(),
@@ -343,7 +349,7 @@ public final class ReplayKind implements JobKind {
                 return Optional.empty();
             }
             ReplayStep step = new ReplayStep(link, job);
-            ReplayTarget target = target(request, rights);
+            ReplayTarget target = existingTarget(rights);
             List<PayloadEdit> edits = MendQuery.edits(request.edits());
             String group = request.target().group();
             JobStore.Step sent = source instanceof DeadLetterSource letters && group != null
@@ -363,6 +369,15 @@ public final class ReplayKind implements JobKind {
                 letters.markResent(step.stored(), request.target().group());
             }
             return Optional.of(sent);
+        }
+
+        private ReplayTarget existingTarget(Rights rights) {
+            ReplayTarget target = target(request, rights);
+            if (!(target instanceof ReplayTarget.ToNewTopicStation)) {
+                return target;
+            }
+            ReplayTarget.ToNewTopicStation.create(stations, job.user());
+            return target(request, rights);
         }
 
         @Override

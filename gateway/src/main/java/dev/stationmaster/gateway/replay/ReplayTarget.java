@@ -6,10 +6,13 @@ import dev.stationmaster.engine.message.MessageTopics;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.broker.JetStreamApi;
+import dev.stationmaster.gateway.broker.NodeVersions;
 import dev.stationmaster.gateway.contract.ReplayRequest.Target;
 import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.message.StreamSubjects;
 import dev.stationmaster.gateway.station.Exchanges;
+import dev.stationmaster.gateway.station.StationAdmin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,6 +50,9 @@ sealed interface ReplayTarget {
                     : target.station().toLowerCase(Locale.ROOT);
             boolean isAllowed = target.group() == null ? rights.mayPublish(name) : rights.mayWrite(name);
             ReplayPermissions.require(rights, isAllowed, "write to " + name);
+            if (target.group() == null && ToNewTopicStation.isNeeded(placer, name)) {
+                return new ToNewTopicStation("station " + name);
+            }
             StationsReply.Station station = placer.get(name);
             return target.group() == null
                     ? new ToStation(placer, station, "", subject)
@@ -71,7 +77,7 @@ sealed interface ReplayTarget {
     /// As new messages, for every group.
     record ToStation(StationPlacer placer, StationsReply.Station to, String topicKey, String subject)
             implements ReplayTarget {
-        static ToStation ofTopic(StationPlacer placer, Rights rights, String topic) {
+        static ReplayTarget ofTopic(StationPlacer placer, Rights rights, String topic) {
             String problem = MessageTopics.publishProblem(topic);
             if (!problem.isEmpty()) {
                 throw Refusal.invalid("Cannot replay to this topic: " + problem);
@@ -84,6 +90,9 @@ sealed interface ReplayTarget {
                             .isPresent();
             String name = isOfStation ? levels[0] : MessageTopics.DEFAULT_STATION;
             ReplayPermissions.require(rights, rights.mayPublish(name), "write to " + name);
+            if (ToNewTopicStation.isNeeded(placer, name)) {
+                return new ToNewTopicStation("topic " + topic);
+            }
             String ownKey = levels.length == 1 ? "" : levels[1];
             return new ToStation(placer, placer.get(name), isOfStation ? ownKey : topic, "");
         }
@@ -101,6 +110,47 @@ sealed interface ReplayTarget {
         @Override
         public Optional<StationsReply.Station> station() {
             return Optional.of(to);
+        }
+    }
+
+    /// To [MessageTopics#DEFAULT_STATION] before its first use. A dry run leaves it at that; a job creates the station
+    /// and then has a [ToStation].
+    record ToNewTopicStation(String describe) implements ReplayTarget {
+        static boolean isNeeded(StationPlacer placer, String station) {
+            return station.equals(MessageTopics.DEFAULT_STATION)
+                    && placer.find(station).isEmpty();
+        }
+
+        /// With the settings that a node chooses for an MQTT client.
+        static void create(StationAdmin stations, String user) {
+            int nodes = NodeVersions.read(stations.link(), Duration.ofSeconds(5))
+                    .nodes()
+                    .size();
+            try {
+                stations.create(
+                        new StationRequest(
+                                MessageTopics.DEFAULT_STATION,
+                                "bytes",
+                                MessageTopics.DEFAULT_STATION_BYTES,
+                                1,
+                                nodes >= 3 ? 3 : 1,
+                                null,
+                                null,
+                                null,
+                                null,
+                                null),
+                        user);
+            } catch (Refusal refusal) {
+                // A client may have created it meanwhile.
+                if (stations.find(MessageTopics.DEFAULT_STATION).isEmpty()) {
+                    throw refusal;
+                }
+            }
+        }
+
+        @Override
+        public List<Placement> place(Item item) {
+            throw Refusal.unknownStation(MessageTopics.DEFAULT_STATION);
         }
     }
 

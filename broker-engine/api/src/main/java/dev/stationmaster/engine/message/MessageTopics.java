@@ -9,6 +9,9 @@ public final class MessageTopics {
     /// Stores the topics whose first level is not a station.
     public static final String DEFAULT_STATION = "mqtt";
 
+    /// The retention with which [#DEFAULT_STATION] is created.
+    public static final long DEFAULT_STATION_BYTES = 1L << 30;
+
     public static final int BYTES_MAX = 1024;
     private static final String BEFORE_KEY = ".final.";
     private static final int QUOTED_CHARS_MAX = 100;

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.message.MessageTopics;
 import dev.stationmaster.engine.meta.StationRef;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -12,7 +13,6 @@ public record StationSpec(Kind kind, Duration ageMax, long messagesMax) {
     public static final StationSpec AUTOMATIC = new StationSpec(Kind.AUTOMATIC, Duration.ZERO, -1);
     public static final StationSpec TOPICS = new StationSpec(Kind.TOPICS, Duration.ZERO, -1);
 
-    private static final long TOPICS_BYTES = 1L << 30;
     private static final long WINDOW_MILLIS = 120_000;
 
     public enum Kind {
@@ -29,7 +29,7 @@ public record StationSpec(Kind kind, Duration ageMax, long messagesMax) {
     StationRef.Settings settings(int replicasMax, Supplier<StationRef.Settings> defaults) {
         return switch (kind) {
             case AUTOMATIC -> defaults.get();
-            case TOPICS -> settings("bytes", TOPICS_BYTES, "file", replicasMax);
+            case TOPICS -> settings("bytes", MessageTopics.DEFAULT_STATION_BYTES, "file", replicasMax);
             case QUEUE -> settings("ack_based", 0, "file", replicasMax);
             case TEMPORARY_QUEUE -> settings("ack_based", 0, "memory", 1);
         };
