@@ -192,7 +192,8 @@ final class ChannelPublisher {
         if (properties.has(Property.USER_ID)
                 && properties
                         .text(Property.USER_ID)
-                        .filter(id -> id.equals(user) || id.toLowerCase(Locale.ROOT).equals(user))
+                        .filter(id ->
+                                id.equals(user) || id.toLowerCase(Locale.ROOT).equals(user))
                         .isEmpty()) {
             throw AmqpException.precondition("the property user_id is '"
                     + properties.text(Property.USER_ID).orElse("") + "', but the connection's user is '" + user + "'");
