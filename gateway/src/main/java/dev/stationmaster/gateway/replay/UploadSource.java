@@ -48,7 +48,7 @@ final class UploadSource implements ItemSource {
         Matcher ofStation = STATION_SUBJECT.matcher(subject);
         return new Item(
                 line.number(),
-                "Line " + line.number(),
+                line.label(),
                 ofStation.matches() ? ofStation.group(1).replace('#', '.') : "",
                 Objects.requireNonNullElse(message.partition(), 0),
                 0,

@@ -128,7 +128,7 @@ public final class Uploads {
                     ? Optional.of("it has no message")
                     : line.message().problem();
             if (problem.isPresent()) {
-                throw Refusal.invalid("Line " + line.number() + " cannot be replayed: " + problem.get());
+                throw Refusal.invalid(line.label() + " cannot be replayed: " + problem.get());
             }
             previous = line.number();
         }

@@ -1,6 +1,9 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.export.ImportFile;
+import dev.stationmaster.desktop.export.ImportFormat;
+import dev.stationmaster.desktop.export.ImportSummary;
 import dev.stationmaster.desktop.export.StationImport;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.api.ReplayEndpoints;
@@ -10,29 +13,31 @@ import dev.stationmaster.gateway.contract.ReplayRequest;
 import dev.stationmaster.gateway.contract.ReplayRequest.Source;
 import dev.stationmaster.gateway.contract.ReplayUpload;
 import dev.stationmaster.gateway.contract.StationsView;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Sends stored messages, dead letters or an export again.
+/// Sends stored messages, dead letters or a file again.
 @Command(
         name = "replay",
         mixinStandardHelpOptions = true,
         description = {
-            "Send stored messages, dead letters or an exported file to one consumer group, a station, a topic or an exchange.",
+            "Send stored messages, dead letters or a file to one consumer group, a station, a topic or an exchange.",
             "Headers, keys and the order of each partition are kept. The replay is a job of the gateway: it continues "
                     + "if this command is interrupted, and 'stationmaster job' pauses or cancels it."
         })
 final class ReplayCommand implements Callable<Integer> {
-    private record Validated(long messages, String file, String note) {}
+    private record Validated(long messages, String file, String note, String format, String firstMessage) {}
 
     @Mixin
     private final Remote remote = new Remote();
@@ -47,8 +52,14 @@ final class ReplayCommand implements Callable<Integer> {
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description = "Import what 'export' or 'dls export' has written. Nothing is sent if a line is invalid.")
+            description = "Import this file, or standard input for -. Nothing is sent if a line is invalid.")
     private @Nullable Path file;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "One of export, consume, kcat, mosquitto, rabbitmq, payloads, lines (default: recognized).")
+    private @Nullable ImportFormat format;
 
     @Option(names = "--dead-letters", description = "Replay the station's dead letters instead of its messages.")
     private boolean isDeadLetters;
@@ -89,7 +100,7 @@ final class ReplayCommand implements Callable<Integer> {
     private final ReplayOptions options = new ReplayOptions();
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         if ((station == null) == (file == null)) {
             throw ClusterException.wrongUsage("Specify either STATION or --file");
         }
@@ -98,9 +109,14 @@ final class ReplayCommand implements Callable<Integer> {
             throw ClusterException.wrongUsage(
                     "Use only one of --file, --dead-letters, --only and a range (--where, --from, --until, --partition)");
         }
+        if (format != null && file == null) {
+            throw ClusterException.wrongUsage("--format requires --file");
+        }
         ReplayRequest.Target target = to.target(station);
         if (file != null) {
-            return importFile(file, target);
+            try (ReplayFile input = ReplayFile.open(file, System.in)) {
+                return importFile(new ImportFile(input.path(), input.name(), format, "--format"), target);
+            }
         }
         try (ApiClient api = remote.connect()) {
             return options.run(api, remote, source(Objects.requireNonNull(station)), target);
@@ -122,24 +138,36 @@ final class ReplayCommand implements Callable<Integer> {
                 filter == null ? "" : MessageOutput.canonical(filter, StationsView.isStream(name)));
     }
 
-    private int importFile(Path path, ReplayRequest.Target target) throws InterruptedException {
-        long messages = StationImport.validate(path);
+    private int importFile(ImportFile input, ReplayRequest.Target target) throws InterruptedException {
+        ImportSummary summary = StationImport.validate(input);
         try (ApiClient api = remote.connect()) {
             BiConsumer<String, ReplayUpload> send =
                     (id, part) -> api.send(ReplayEndpoints.UPLOAD_PART.call(id).body(part));
             String preview = new StationImport(send)
                     .preview(
-                            path,
-                            messages,
+                            input,
+                            summary.messages(),
                             options.request(null, target),
                             request -> api.send(ReplayEndpoints.START.call().body(request)));
             if (options.isDryRun()) {
-                remote.report(new Validated(messages, path.toString(), preview), "Dry run: " + preview);
+                String first = summary.firstMessage(UnaryOperator.identity());
+                remote.report(
+                        new Validated(
+                                summary.messages(),
+                                String.valueOf(file),
+                                preview,
+                                summary.format().toString(),
+                                first),
+                        List.of(
+                                "Dry run: " + preview,
+                                "Format: " + summary.format().describe(),
+                                "First message: " + first));
                 return 0;
             }
+            Output.stderr().printNotice("Format: " + summary.format().describe());
             Source upload = new StationImport(send)
                     .upload(
-                            path,
+                            input,
                             (part, _) -> Output.stderr()
                                     .printProgress(String.format(Locale.ROOT, "Uploading: %.0f%%", 100 * part)));
             Output.stderr().printProgress("");

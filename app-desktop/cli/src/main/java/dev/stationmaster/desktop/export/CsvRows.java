@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Parses the rows of an exported CSV file (RFC 4180), also with the separator that a spreadsheet has saved it
@@ -15,10 +16,10 @@ import java.util.stream.Stream;
 record CsvRows(char separator, List<String> columns) {
     /// Empty unless the line names the column `text` or `payload`.
     static Optional<CsvRows> ofHeader(String line) {
-        return Stream.of(',', ';', '\t')
+        return Stream.of(',', ';', '\t', '|')
                 .map(separator -> new CsvRows(
                         separator,
-                        Stream.of(line.replace("\"", "").split(String.valueOf(separator), -1))
+                        Stream.of(line.replace("\"", "").split(Pattern.quote(separator.toString()), -1))
                                 .map(name -> name.strip().toLowerCase(Locale.ROOT))
                                 .toList()))
                 .filter(rows -> rows.columns.contains("text") || rows.columns.contains("payload"))

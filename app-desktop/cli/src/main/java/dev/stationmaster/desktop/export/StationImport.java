@@ -9,7 +9,6 @@ import dev.stationmaster.gateway.contract.ReplayRequest;
 import dev.stationmaster.gateway.contract.ReplayUpload;
 import dev.stationmaster.gateway.contract.ReplayUpload.Content;
 import dev.stationmaster.gateway.contract.ReplayUpload.Line;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -20,7 +19,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/// Uploads an export for a replay, part by part. Confined to the thread that runs it.
+/// Uploads a file for a replay, part by part. Confined to the thread that runs it.
 public final class StationImport {
     private static final int PART_BYTES = 1 << 20;
     private static final int LINE_OVERHEAD_BYTES = 100;
@@ -41,31 +40,36 @@ public final class StationImport {
 
     /// Reads the whole file, and sends nothing.
     ///
-    /// @return the number of its messages, at least one
     /// @throws InvalidInputException naming the first bad line
-    public static long validate(Path file) throws InterruptedException {
+    public static ImportSummary validate(ImportFile file) throws InterruptedException {
         long[] count = {0};
-        ExportReader.read(file, (_, _) -> {
+        List<Line> first = new ArrayList<>();
+        ImportFormat format = ImportReader.read(file, (line, _) -> {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            count[0]++;
+            if (count[0]++ == 0) {
+                first.add(line);
+            }
             return true;
         });
         if (count[0] == 0) {
-            throw new InvalidInputException(file + " contains no messages");
+            throw new InvalidInputException(file.name() + " contains no messages");
         }
-        return count[0];
+        return new ImportSummary(
+                format,
+                count[0],
+                Objects.requireNonNull(first.getFirst().message()).bytes());
     }
 
     /// Validates a request without uploading the file: it previews the first message alone.
     ///
-    /// @param messages the result of [#validate]
+    /// @param messages as [#validate] has counted them
     /// @param start sends a request
     /// @return what the replay would do
-    public String preview(Path file, long messages, ReplayRequest request, Function<ReplayRequest, JobView> start)
+    public String preview(ImportFile file, long messages, ReplayRequest request, Function<ReplayRequest, JobView> start)
             throws InterruptedException {
-        ExportReader.read(file, (line, _) -> {
+        ImportReader.read(file, (line, _) -> {
             add(line);
             return false;
         });
@@ -84,8 +88,8 @@ public final class StationImport {
 
     /// @return the source that names the upload
     /// @throws InvalidInputException as [#validate]
-    public ReplayRequest.Source upload(Path file, StationExport.Progress progress) throws InterruptedException {
-        ExportReader.read(file, (line, read) -> {
+    public ReplayRequest.Source upload(ImportFile file, StationExport.Progress progress) throws InterruptedException {
+        ImportReader.read(file, (line, read) -> {
             if (add(line)) {
                 progress.at(read, messages);
             }
@@ -114,7 +118,10 @@ public final class StationImport {
         if (isFull) {
             flush();
         }
-        part.add(new Line(line.number(), new Content(message.partition(), message.subject(), headers, null, payload)));
+        part.add(new Line(
+                line.number(),
+                new Content(message.partition(), message.subject(), headers, null, payload),
+                line.element()));
         partBytes += bytes;
         return isFull;
     }
@@ -131,7 +138,7 @@ public final class StationImport {
             } catch (LinkException failure) {
                 if (!failure.isPassing() && partBytes > PART_BYTES) {
                     throw new InvalidInputException(
-                            "Line " + part.getFirst().number() + " cannot be uploaded: "
+                            part.getFirst().label() + " cannot be uploaded: "
                                     + failure.problem().message(),
                             failure);
                 }

@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a text file of any size line by line, in the encodings of [TextFiles]. Confined to one thread.
+/// Reads a text file of any size by lines or characters, in the encodings of [TextFiles]. Confined to one thread.
 final class TextLines implements Closeable {
     /// The largest payload in Base64, with its headers.
     static final int LINE_CHARS_MAX = 16 << 20;
@@ -24,9 +24,13 @@ final class TextLines implements Closeable {
     private final InputStream in;
     private final CharsetDecoder decoder;
     private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER_SIZE);
-    private final CharBuffer chars = CharBuffer.allocate(BUFFER_SIZE).flip();
+    private final char[] buffer = new char[BUFFER_SIZE];
+    private final CharBuffer chars = CharBuffer.wrap(buffer);
+    private int position;
+    private int limit;
+    private boolean isAfterCr;
     private boolean hasEnded;
-    private long number;
+    private long line = 1;
     private long bytesRead;
 
     TextLines(Path file) throws IOException {
@@ -37,9 +41,9 @@ final class TextLines implements Closeable {
         bytes.put(start).flip();
     }
 
-    /// Of the last line, from 1.
-    long number() {
-        return number;
+    /// Of the next character, from 1.
+    long line() {
+        return line;
     }
 
     long bytesRead() {
@@ -51,29 +55,43 @@ final class TextLines implements Closeable {
     /// @throws InvalidInputException if it is too long or not text
     @Nullable
     String next() throws IOException {
-        number++;
-        StringBuilder line = new StringBuilder();
-        boolean isComplete = false;
-        boolean isAfterCr = false;
-        while (!isComplete && (chars.hasRemaining() || fill())) {
-            int start = chars.position();
-            while (!isComplete && chars.hasRemaining()) {
-                char next = chars.get();
-                if (isAfterCr && next != '\n') {
-                    chars.position(chars.position() - 1);
-                }
-                isComplete = isAfterCr || next == '\n';
-                isAfterCr = next == '\r';
+        StringBuilder text = new StringBuilder();
+        for (int next = read(); next >= 0; next = read()) {
+            text.append((char) next);
+            if (next == '\n' || (next == '\r' && peek() != '\n')) {
+                break;
             }
-            line.append(chars.array(), start, chars.position() - start);
-            if (line.length() > LINE_CHARS_MAX) {
+            if (text.length() > LINE_CHARS_MAX) {
                 throw new InvalidInputException("it is longer than " + LINE_CHARS_MAX + " characters");
             }
         }
-        if (line.isEmpty()) {
-            return null;
+        return text.isEmpty() ? null : text.toString();
+    }
+
+    /// The next character; -1 at the end.
+    int read() throws IOException {
+        int next = peek();
+        if (next >= 0) {
+            position++;
+            if (next == '\r' || (next == '\n' && !isAfterCr)) {
+                line++;
+            }
+            isAfterCr = next == '\r';
         }
-        return number == 1 && line.charAt(0) == '\uFEFF' ? line.substring(1) : line.toString();
+        return next;
+    }
+
+    /// What [#read] will return.
+    int peek() throws IOException {
+        while (position == limit) {
+            boolean isStart = limit == 0;
+            if (!fill()) {
+                return -1;
+            }
+            limit = chars.limit();
+            position = isStart && buffer[0] == '\uFEFF' ? 1 : 0;
+        }
+        return buffer[position];
     }
 
     /// The characters before a malformed sequence are returned first, so that the error has the right line.
@@ -85,7 +103,8 @@ final class TextLines implements Closeable {
                 return chars.flip().hasRemaining();
             }
             if (result.isError()) {
-                throw new InvalidInputException("it is not valid " + decoder.charset() + "; save the file as UTF-8");
+                throw new InvalidInputException("it is not valid " + decoder.charset()
+                        + ". Save text as UTF-8; a binary payload can only be imported in Base64");
             }
             bytes.compact();
             int read = in.read(bytes.array(), bytes.position(), bytes.remaining());

@@ -5,11 +5,15 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.TypedPath;
 import dev.stationmaster.desktop.control.VisibleText;
+import dev.stationmaster.desktop.export.ImportFile;
+import dev.stationmaster.desktop.export.ImportFormat;
+import dev.stationmaster.desktop.export.ImportSummary;
 import dev.stationmaster.desktop.export.StationImport;
 import dev.stationmaster.desktop.i18n.ConsumersLabel;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.masking.FieldMask;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.Problem;
@@ -47,6 +51,7 @@ public final class ReplayDialog {
     private final ConsoleLink cluster;
     private final ComboBox<ReplayChoice> target = new ComboBox<>();
     private final TextField file = new TextField();
+    private final ComboBox<Optional<ImportFormat>> format = new ComboBox<>();
     private final TextField name = new TextField();
     private final TextField address = new TextField();
     private final TextField vhost = new TextField();
@@ -55,6 +60,7 @@ public final class ReplayDialog {
     private final ComboBox<String> key = new ComboBox<>();
     private final VBox keyField = field("key", key);
     private final Label preview = Labels.paragraph("", "muted");
+    private final Label contents = Labels.paragraph("", "muted");
     private final Label problem = Labels.paragraph("", "tone-text-warn");
     private final Button act = Labels.button("dialog-act", t("replay.act"), this::start, "main");
     private final PauseTransition typing = new PauseTransition(TYPING_PAUSE);
@@ -63,7 +69,7 @@ public final class ReplayDialog {
     /// The file that was last found valid; set by the thread of its preview.
     private volatile @Nullable Validated validated;
 
-    private record Validated(Path path, long messages) {}
+    private record Validated(ImportFile file, long modifiedMillis, ImportSummary summary) {}
 
     public ReplayDialog(Desk desk, ReplayInput input) {
         this.desk = desk;
@@ -82,6 +88,8 @@ public final class ReplayDialog {
         address.setPromptText(t("replay.address.prompt"));
         vhost.setPromptText("/");
         preview.setId("replay-preview");
+        contents.setId("replay-contents");
+        contents.managedProperty().bind(contents.textProperty().isNotEmpty());
         problem.setId("replay-problem");
         problem.managedProperty().bind(problem.textProperty().isNotEmpty());
         preview.managedProperty().bind(preview.textProperty().isNotEmpty());
@@ -96,7 +104,7 @@ public final class ReplayDialog {
         Button more =
                 Labels.button("replay-more", t("replay.more"), () -> options.setVisible(!options.isVisible()), "link");
         VBox source = new VBox(
-                4, input.source() == null ? fileField() : Labels.paragraph(input.description(), "dialog-text"));
+                4, input.source() == null ? fileFields(life) : Labels.paragraph(input.description(), "dialog-text"));
         source.getChildren().addAll(alternatives);
         VBox form = new VBox(12, source, field("target", target), nameField, keyField);
         keyField.setVisible(false);
@@ -108,7 +116,7 @@ public final class ReplayDialog {
             life.onChange(letters.edits().stateProperty(), this::refresh);
             offerKeys(letters.edits());
         }
-        form.getChildren().addAll(more, options, preview, problem);
+        form.getChildren().addAll(more, options, preview, contents, problem);
         form.setPrefWidth(600);
 
         life.follow(target.valueProperty(), choice -> {
@@ -165,7 +173,14 @@ public final class ReplayDialog {
         return field;
     }
 
-    private Node fileField() {
+    private Node fileFields(Lifetime life) {
+        format.getItems().add(Optional.empty());
+        Stream.of(ImportFormat.values()).map(Optional::of).forEach(format.getItems()::add);
+        format.setConverter(Labels.choices(choice ->
+                choice == null ? "" : choice.map(ImportFormat::describe).orElse(t("replay.format.auto"))));
+        format.setValue(Optional.empty());
+        format.setMaxWidth(Double.MAX_VALUE);
+        life.onChange(format.valueProperty(), this::refresh);
         VBox field = field("file", file);
         HBox.setHgrow(file, Priority.ALWAYS);
         field.getChildren().remove(file);
@@ -175,7 +190,12 @@ public final class ReplayDialog {
                 file.setText(chosen.getPath());
             }
         })));
-        return field;
+        return new VBox(12, field, field("format", format));
+    }
+
+    private ImportFile chosenFile() {
+        Path path = TypedPath.parse(file.getText());
+        return new ImportFile(path, path.toString(), format.getValue().orElse(null), t("replay.format.option"));
     }
 
     private void loadTargets() {
@@ -244,6 +264,7 @@ public final class ReplayDialog {
     private void refresh() {
         cancelPreview();
         preview.setText("");
+        contents.setText("");
         problem.setText("");
         try {
             Optional<ReplayRequest> request = request();
@@ -255,21 +276,29 @@ public final class ReplayDialog {
                                 .start(request.get().asDryRun())
                                 .note()));
             } else if (request.isPresent() && !file.getText().isBlank()) {
-                previewFile(TypedPath.parse(file.getText()), request.get());
+                previewFile(chosenFile(), request.get());
             }
         } catch (InvalidInputException invalid) {
             showProblem(invalid);
         }
     }
 
-    private void previewFile(Path path, ReplayRequest request) {
+    private void previewFile(ImportFile chosen, ReplayRequest request) {
         Validated known = validated;
+        FieldMask mask = desk.session().mask();
         runPreview(_ -> {
-            long messages =
-                    known != null && known.path().equals(path) ? known.messages() : StationImport.validate(path);
-            validated = new Validated(path, messages);
+            long modifiedMillis = chosen.path().toFile().lastModified();
+            ImportSummary summary =
+                    known != null && known.file().equals(chosen) && known.modifiedMillis() == modifiedMillis
+                            ? known.summary()
+                            : StationImport.validate(chosen);
+            validated = new Validated(chosen, modifiedMillis, summary);
             return ResendPreview.ofReplay(new StationImport(cluster.replays()::upload)
-                    .preview(path, messages, request, cluster.replays()::start));
+                            .preview(chosen, summary.messages(), request, cluster.replays()::start))
+                    .withContents(t(
+                            "replay.contents",
+                            summary.format().describe(),
+                            VisibleText.line(summary.firstMessage(mask::payload))));
         });
     }
 
@@ -292,6 +321,7 @@ public final class ReplayDialog {
 
     private void showPreview(ResendPreview result) {
         preview.setText(VisibleText.line(result.text()));
+        contents.setText(result.contents());
         problem.setText(VisibleText.line(result.warning()));
         keyField.setVisible(keyField.isVisible() || result.needsKey());
         act.setText(t(result.warning().isEmpty() ? "replay.act" : "replay.act.anyway"));
@@ -305,13 +335,13 @@ public final class ReplayDialog {
     }
 
     private void start() {
-        Path path = input.source() == null ? TypedPath.parse(file.getText()) : null;
+        ImportFile chosen = input.source() == null ? chosenFile() : null;
         request().ifPresent(request -> {
             Optional<JobRequest> resend = asResend(request);
             desk.dialogs().close();
             resend.ifPresentOrElse(
                     job -> Objects.requireNonNull(input.letters()).resend().accept(job),
-                    () -> new ReplayRun(desk, cluster.replays()).start(request, path));
+                    () -> new ReplayRun(desk, cluster.replays()).start(request, chosen));
         });
     }
 }

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.replay;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.export.ImportFile;
 import dev.stationmaster.desktop.export.StationImport;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
@@ -12,7 +13,6 @@ import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.gateway.contract.JobView;
 import dev.stationmaster.gateway.contract.ReplayRequest;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ record ReplayRun(Desk desk, ReplaysLink link) {
     private record Result(JobView job, String reason) {}
 
     /// @param file null unless the request has no source
-    void start(ReplayRequest request, @Nullable Path file) {
+    void start(ReplayRequest request, @Nullable ImportFile file) {
         AtomicBoolean hasStarted = new AtomicBoolean();
         BackgroundTask<Result> task = BackgroundTask.shown(t("replay.task"), progress -> {
             ReplayRequest.Source source = file == null

@@ -16,7 +16,16 @@ import java.util.stream.Collectors;
 ///
 /// @param warning what the user should know before sending; `""` for nothing
 /// @param needsKey whether a field has to stand for the partition key of some dead letters
-record ResendPreview(String text, String warning, boolean needsKey) {
+/// @param contents the format and the first message of a file; `""` for other sources
+record ResendPreview(String text, String warning, boolean needsKey, String contents) {
+    ResendPreview(String text, String warning, boolean needsKey) {
+        this(text, warning, needsKey, "");
+    }
+
+    ResendPreview withContents(String ofFile) {
+        return new ResendPreview(text, warning, needsKey, ofFile);
+    }
+
     /// @param note of a replay's dry run, which begins with the verb of its command
     static ResendPreview ofReplay(String note) {
         return new ResendPreview(ConsumersLabel.inText(note).replaceFirst("^(Replay|Move) ", "Resend "), "", false);

@@ -4,17 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.desktop.control.LineChart;
+import dev.stationmaster.desktop.export.ImportFormat;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.gateway.contract.DeadLetterQueuesView;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.ReplayRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.Labeled;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
@@ -50,6 +57,36 @@ class ReplayWindowTest extends WindowTest {
         ReplayRequest request = link.replays.started.getFirst();
         assertThat(request.source()).isEqualTo(ReplayRequest.Source.range("orders", 0, "oldest", "newest", "id > 1"));
         assertThat(label).isEqualTo("Group " + request.target().group() + " only");
+    }
+
+    @Test
+    void aFileInDoubtIsSentOnceItsFormatIsChosen(FxRobot robot, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("events.jsonl"), "{\"id\":1,\"text\":\"Thanks\"}\n");
+        go(robot, new Place.Messages("orders", 0, "newest", ""));
+        seen(robot, "#act-messages-replay");
+        robot.interact(() -> robot.lookup("#act-messages-replay").queryButton().fire());
+        robot.interact(() -> robot.lookup("#replay-from-file").queryButton().fire());
+        seen(robot, "#replay-file");
+        ComboBox<Object> target = robot.lookup("#replay-target").queryComboBox();
+        await().atMost(TIMEOUT).until(() -> target.getItems().size() > 4);
+        robot.interact(() -> {
+            target.getSelectionModel().select(1);
+            robot.lookup("#replay-file").queryTextInputControl().setText(file.toString());
+        });
+        Labeled problem = robot.lookup("#replay-problem").queryLabeled();
+        await().atMost(TIMEOUT).until(() -> problem.getText().contains("Use the format payloads"));
+        assertThat(robot.lookup("#dialog-act").queryButton().isDisabled()).isTrue();
+
+        robot.interact(
+                () -> robot.lookup("#replay-format").queryComboBox().setValue(Optional.of(ImportFormat.PAYLOADS)));
+
+        Labeled contents = robot.lookup("#replay-contents").queryLabeled();
+        await().atMost(TIMEOUT).until(() -> !contents.getText().isEmpty());
+        assertThat(contents.getText())
+                .startsWith("Format: payloads")
+                .endsWith("First message: {\"id\":1,\"text\":\"Thanks\"}");
+        confirm(robot);
+        assertThat(link.replays.started.getFirst().source().uploadCount()).isEqualTo(1);
     }
 
     @Test

@@ -224,6 +224,26 @@ class ReplayTest {
         assertThat(export("exported", folder.resolve("c.jsonl"))).hasSize(8);
     }
 
+    @Test
+    void aRecordingFromStandardInputCreatesTheStationOfTopicsButItsDryRunDoesNot(@WithCluster ProcessCluster empty) {
+        String recording = "[{\"tst\":1,\"topic\":\"home/lamp\",\"payloadlen\":2,\"payload\":\"ON\"}]";
+        String data = "--data=" + empty.data();
+
+        Product.Result preview =
+                Cli.runWithInput(recording, "replay", "--file", "-", "--to-station", "mqtt", "--dry-run", data);
+        assertThat(preview.out()).contains("creates station mqtt", "Format: mosquitto", "First message: ON");
+        assertThat(Cli.run("station", "ls", data).out()).doesNotContain("mqtt");
+
+        assertThat(Cli.runWithInput(recording, "replay", "--file", "-", "--to-topic", "lamp/1/set", data)
+                        .out())
+                .contains("Sent 1 message.");
+        Cli.runWithInput(recording, "replay", "--file", "-", "--to-station", "mqtt", data);
+        assertThat(Cli.run("peek", "mqtt", "--json", data).out().lines().map(Product.JSON::readTree))
+                .map(message -> message.path("topic").asString() + " "
+                        + message.path("payload").asString())
+                .containsExactly("lamp/1/set T04=", "home/lamp T04=");
+    }
+
     /// Without what depends on the station and the time.
     private List<JsonNode> export(String station, Path file) throws IOException {
         broker.run("export", station, "--to", file.toString());

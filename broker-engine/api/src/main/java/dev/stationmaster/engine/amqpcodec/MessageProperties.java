@@ -115,6 +115,16 @@ public final class MessageProperties {
         return with(property, ByteBufUtil.getBytes(value), headers);
     }
 
+    /// @param property the delivery mode, the priority or the timestamp
+    public MessageProperties withNumber(Property property, long number) {
+        return with(
+                property,
+                property.type == 'o'
+                        ? new byte[] {(byte) number}
+                        : ByteBuffer.allocate(8).putLong(number).array(),
+                headers);
+    }
+
     public MessageProperties withHeaders(FieldTable table) {
         byte[] fields = table.encode();
         return with(

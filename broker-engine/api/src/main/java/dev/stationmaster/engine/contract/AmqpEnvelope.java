@@ -5,6 +5,7 @@ import dev.stationmaster.engine.amqpcodec.FieldTable;
 import dev.stationmaster.engine.amqpcodec.FieldValue;
 import dev.stationmaster.engine.amqpcodec.MessageProperties;
 import dev.stationmaster.engine.amqpcodec.MessageProperties.Property;
+import dev.stationmaster.engine.input.InvalidInputException;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Reads and edits a stored [Envelope] by the names of its plain headers. Not thread-safe.
 final class AmqpEnvelope {
@@ -36,6 +38,49 @@ final class AmqpEnvelope {
         }
     }
 
+    /// As [ResentHeaders#ofAmqp] describes.
+    static AmqpEnvelope of(String exchange, String routingKey, Map<String, @Nullable Object> values) {
+        MessageProperties properties = MessageProperties.NONE;
+        for (Property property : Property.values()) {
+            Object value = values.get(nameOf(property));
+            if (value != null) {
+                properties = switch (property) {
+                    case HEADERS ->
+                        value instanceof Map<?, ?>
+                                ? properties.withHeaders(
+                                        AmqpJson.toValue(value, null).table())
+                                : properties;
+                    case DELIVERY_MODE, PRIORITY -> properties.withNumber(property, number(property, value, 255));
+                    case TIMESTAMP -> properties.withNumber(property, number(property, value, Long.MAX_VALUE));
+                    default ->
+                        properties.withText(
+                                property, AmqpJson.requireShort("The property " + nameOf(property), value.toString()));
+                };
+            }
+        }
+        return new AmqpEnvelope(new Envelope(
+                AmqpJson.requireShort("The exchange", exchange),
+                AmqpJson.requireShort("The routing key", routingKey),
+                properties));
+    }
+
+    private static long number(Property property, Object value, long max) {
+        long number = value instanceof Integer || value instanceof Long ? ((Number) value).longValue() : -1;
+        if (number < 0 || number > max) {
+            throw new InvalidInputException("The property " + nameOf(property) + " is "
+                    + JsonMapper.shared().writeValueAsString(value) + ", but must be an integer from 0 to " + max);
+        }
+        return number;
+    }
+
+    private static String nameOf(Property property) {
+        return property.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    int priority() {
+        return properties.priority();
+    }
+
     String encode() {
         return Base64.getEncoder().encodeToString(stored.with(properties).encode());
     }
@@ -45,7 +90,7 @@ final class AmqpEnvelope {
         for (Property property : Property.values()) {
             if (property != Property.HEADERS && properties.has(property)) {
                 values.put(
-                        property.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                        nameOf(property),
                         switch (property) {
                             case DELIVERY_MODE, PRIORITY -> properties.number(property);
                             case TIMESTAMP -> AmqpJson.timestamp(properties.number(property));

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.contract;
 
 import dev.stationmaster.engine.amqpcodec.FieldValue;
+import dev.stationmaster.engine.message.QueuePolicy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,6 +29,24 @@ public final class ResentHeaders {
     private static final int COPIED_LENGTH_MAX = 32 * 1024;
 
     private ResentHeaders() {}
+
+    /// The headers with which a message of another AMQP broker is stored.
+    ///
+    /// @param properties JSON values by the names of [AmqpProperties#properties], and `headers`.
+    ///     The timestamp is in seconds
+    public static List<Map.Entry<String, String>> ofAmqp(
+            String exchange, String routingKey, Map<String, @Nullable Object> properties) {
+        AmqpEnvelope envelope = AmqpEnvelope.of(exchange, routingKey, properties);
+        List<Map.Entry<String, String>> headers = new ArrayList<>();
+        copied(envelope).stream()
+                .sorted()
+                .forEach(name -> textOf(envelope, name).ifPresent(text -> headers.add(Map.entry(name, text))));
+        if (envelope.priority() > 0) {
+            headers.add(Map.entry(QueuePolicy.PRIORITY_HEADER, Integer.toString(envelope.priority())));
+        }
+        headers.add(Map.entry(AmqpProperties.HEADER, envelope.encode()));
+        return headers;
+    }
 
     /// Changes the AMQP properties to match the plain headers, which a user may have edited.
     ///
@@ -131,9 +150,12 @@ public final class ResentHeaders {
     }
 
     private static boolean hasText(AmqpEnvelope envelope, String name, String text) {
+        return textOf(envelope, name).equals(Optional.of(text));
+    }
+
+    private static Optional<String> textOf(AmqpEnvelope envelope, String name) {
         return envelope.property(name)
-                .or(() -> Optional.ofNullable(envelope.headers().get(name)).flatMap(FieldValue::text))
-                .equals(Optional.of(text));
+                .or(() -> Optional.ofNullable(envelope.headers().get(name)).flatMap(FieldValue::text));
     }
 
     /// A line is JSON unless the previous value was shown as plain text.

@@ -17,16 +17,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ExportReaderTest {
+class ImportReaderTest {
     private static final String LINES = "{\"text\":\"größe 😀\"}\n{\"payload\":\"AP8=\"}\n";
 
     @TempDir
     private Path folder;
 
+    private static ImportFile of(Path file, ImportFormat format) {
+        return new ImportFile(file, file.toString(), format, "--format");
+    }
+
     private static List<String> read(Path file) throws InterruptedException {
         List<String> payloads = new ArrayList<>();
-        ExportReader.read(
-                file,
+        ImportReader.read(
+                of(file, null),
                 (line, _) ->
                         payloads.add(HexFormat.of().formatHex(line.message().bytes())));
         return payloads;
@@ -49,10 +53,10 @@ class ExportReaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{\"text\":|not an exported message",
-                "{\"text\":\"a\"} {}|not an exported message",
-                "[1]|not a JSON object",
-                "{\"id\":1}|exactly one of the fields",
+                "{\"text\":|not valid JSON",
+                "{\"text\":\"a\"} {}|more text after",
+                "[1]|not in the format export",
+                "{\"text\":\"a\",\"payload\":\"\"}|exactly one of the fields",
                 "{\"payload\":\"*\"}|not valid Base64",
                 "{\"text\":\"\",\"headers\":[null]}|a header lacks",
                 "{\"text\":\"\",\"headers\":[{\"name\":\"a\",\"value\":\"1\\r\\nb: 2\"}]}|has a line break",
@@ -62,7 +66,7 @@ class ExportReaderTest {
         Path file = Files.writeString(
                 folder.resolve("bad"), "{\"text\":\"a\"}\n\n" + line + "\n{}", StandardCharsets.ISO_8859_1);
 
-        assertThatThrownBy(() -> StationImport.validate(file))
+        assertThatThrownBy(() -> StationImport.validate(of(file, null)))
                 .hasMessageStartingWith("Line 3 of")
                 .hasMessageContaining(problem);
     }
