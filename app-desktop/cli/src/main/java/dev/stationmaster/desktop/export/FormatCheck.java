@@ -54,7 +54,7 @@ final class FormatCheck {
         }
         ImportFormat own = ofTool(json).orElse(null);
         if (own == null && format == ImportFormat.PAYLOADS) {
-            return format;
+            return ImportFormat.PAYLOADS;
         }
         if (own == null) {
             own = isHandWritten(json) ? ImportFormat.EXPORT : requirePayload(json);
