@@ -12,6 +12,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.handler.ssl.SslContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -107,12 +108,12 @@ public final class ClientServer implements AutoCloseable {
     ///
     /// @throws PortTakenException when one is taken; then none is held
     public void bind() {
-        tcp.bind(settings.host(), settings.port());
+        tcp.bindUnlessDeferred(settings.host(), settings.port());
         if (settings.webSocketPort() < 0) {
             return;
         }
         try {
-            webSocket.bind(settings.webSocketHost(), settings.webSocketPort());
+            webSocket.bindUnlessDeferred(settings.webSocketHost(), settings.webSocketPort());
         } catch (RuntimeException e) {
             tcp.close();
             throw e;
@@ -125,6 +126,11 @@ public final class ClientServer implements AutoCloseable {
         tcp.start();
         webSocket.start();
         LOG.info("Listening for client connections on {}:{}", settings.host(), port());
+    }
+
+    /// The listeners by the name of their port: `client` and, if it is served, `websocket`.
+    public Map<String, Listener> listeners() {
+        return settings.webSocketPort() < 0 ? Map.of("client", tcp) : Map.of("client", tcp, "websocket", webSocket);
     }
 
     public Settings settings() {

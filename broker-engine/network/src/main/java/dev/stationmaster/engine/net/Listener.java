@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.net;
 
+import dev.stationmaster.engine.DeferredPorts;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -10,14 +11,18 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import java.net.BindException;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One listening port. A loopback host means 127.0.0.1 and, where it exists, ::1, on the same port.
 ///
 /// [#bind] claims the port and lets connections wait in the kernel's queue; [#start] begins to accept them.
+/// Thread-safe. Its methods wait for the event loops, and must not be called on one.
 public final class Listener implements AutoCloseable {
     private static final int ANY_PORT_TRIES = 10;
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(256 * 1024, 1024 * 1024);
@@ -25,9 +30,14 @@ public final class Listener implements AutoCloseable {
     private final String purpose;
     private final EventLoops loops;
     private final ChannelHandler childInitializer;
-    private final List<Channel> channels = new ArrayList<>(2);
     private final @Nullable Consumer<Channel> registrar;
     private volatile int port;
+
+    // Guarded by `this`.
+    private final Map<Integer, List<Channel>> channels = new HashMap<>();
+    private String host = "";
+    private boolean isAccepting;
+    private boolean isStopped;
 
     /// @param purpose what the port is for, in error messages: `client`
     public Listener(String purpose, EventLoops loops, ChannelHandler childInitializer) {
@@ -45,22 +55,60 @@ public final class Listener implements AutoCloseable {
     /// Claims the port, 0 being any free one.
     ///
     /// @throws PortTakenException when somebody else has it
-    public void bind(String host, int port) {
-        bindAll(host, port);
-        this.port = portOf(channels.getFirst());
+    public synchronized void bind(String host, int port) {
+        List<Channel> bound = bindAll(host, port);
+        this.host = host;
+        this.port = portOf(bound.getFirst());
+        channels.put(this.port, bound);
+    }
+
+    /// Like [#bind], but leaves a [deferred][DeferredPorts] port to [#openPort].
+    synchronized void bindUnlessDeferred(String host, int port) {
+        if (DeferredPorts.isSet()) {
+            this.host = host;
+            this.port = port;
+        } else {
+            bind(host, port);
+        }
     }
 
     /// Accepts connections from now on.
-    public void start() {
-        channels.forEach(channel -> channel.config().setAutoRead(true));
+    public synchronized void start() {
+        isAccepting = true;
+        channels.values().forEach(Listener::accept);
+    }
+
+    /// Also accepts on this port of the listener's host, with the same handlers. May be repeated.
+    ///
+    /// @return false if the listener has not started, or has stopped
+    /// @throws RuntimeException if the port cannot be bound
+    public synchronized boolean openPort(int number) {
+        if (!isAccepting || isStopped) {
+            return false;
+        }
+        accept(channels.computeIfAbsent(number, _ -> bindAll(host, number)));
+        return true;
+    }
+
+    /// Frees the port for another process, if it is bound. The connections that were accepted on it stay.
+    public synchronized void closePort(int number) {
+        for (Channel channel : Objects.requireNonNullElse(channels.remove(number), List.<Channel>of())) {
+            close(channel);
+            // The JDK closes a registered socket only at the selector's next pass.
+            if (!channel.eventLoop().isShuttingDown()) {
+                channel.eventLoop().schedule(() -> {}, 1, TimeUnit.MILLISECONDS).awaitUninterruptibly();
+            }
+        }
     }
 
     /// Accepts no more; those that are open stay. What waits in the kernel's queue is refused.
-    public void stopAccepting() {
-        channels.forEach(channel -> channel.close().awaitUninterruptibly());
+    public synchronized void stopAccepting() {
+        isStopped = true;
+        channels.values().forEach(bound -> bound.forEach(Listener::close));
+        channels.clear();
     }
 
-    /// The port that was bound; stays known after closing.
+    /// The listener's own port; stays known after closing.
     public int port() {
         return port;
     }
@@ -68,26 +116,31 @@ public final class Listener implements AutoCloseable {
     @Override
     public void close() {
         stopAccepting();
-        channels.clear();
     }
 
-    private void bindAll(String host, int port) {
+    private static void accept(List<Channel> bound) {
+        bound.forEach(channel -> channel.config().setAutoRead(true));
+    }
+
+    private static void close(Channel channel) {
+        channel.close().awaitUninterruptibly();
+    }
+
+    private List<Channel> bindAll(String host, int port) {
         if (!isLoopback(host)) {
-            channels.add(bindOne(host, port));
-            return;
+            return List.of(bindOne(host, port));
         }
-        for (int tries = 1; channels.size() < 2; tries++) {
+        for (int tries = 1; ; tries++) {
             Channel v4 = bindOne("127.0.0.1", port);
-            channels.add(v4);
             try {
-                channels.add(bindOne("::1", portOf(v4)));
+                return List.of(v4, bindOne("::1", portOf(v4)));
             } catch (PortTakenException e) {
-                close();
+                close(v4);
                 if (port != 0 || tries == ANY_PORT_TRIES) {
                     throw e;
                 }
             } catch (NoSuchAddressException e) {
-                return;
+                return List.of(v4);
             }
         }
     }

@@ -58,7 +58,7 @@ public final class ProtocolPort implements AutoCloseable {
 
     /// @throws PortTakenException if the port is in use
     public void bind(String host, int port) {
-        listener.bind(host, port);
+        listener.bindUnlessDeferred(host, port);
     }
 
     public void start() {
@@ -67,6 +67,10 @@ public final class ProtocolPort implements AutoCloseable {
 
     public int port() {
         return listener.port();
+    }
+
+    public Listener listener() {
+        return listener;
     }
 
     /// Open connections stay.

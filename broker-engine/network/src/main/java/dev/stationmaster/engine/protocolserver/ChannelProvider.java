@@ -1,11 +1,11 @@
 package dev.stationmaster.engine.protocolserver;
 
 import dev.stationmaster.engine.net.EventLoops;
+import dev.stationmaster.engine.net.Listener;
 import dev.stationmaster.engine.net.ProtocolPort;
 import dev.stationmaster.engine.net.TlsSettings;
 import io.netty.channel.Channel;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// A provider that listens on a [ProtocolPort] and creates its [ChannelServer] on first use. Thread-safe.
@@ -67,9 +67,9 @@ public abstract class ChannelProvider<S extends ChannelServer> implements Protoc
     }
 
     @Override
-    public final OptionalInt port() {
+    public final Optional<Listener> listener() {
         synchronized (host) {
-            return listener == null ? OptionalInt.empty() : OptionalInt.of(listener.port());
+            return Optional.ofNullable(listener).map(ProtocolPort::listener);
         }
     }
 

@@ -2,12 +2,12 @@ package dev.stationmaster.engine.protocolserver;
 
 import dev.stationmaster.engine.contract.PublisherEvidence.Address;
 import dev.stationmaster.engine.net.EventLoops;
+import dev.stationmaster.engine.net.Listener;
 import dev.stationmaster.engine.net.TlsSettings;
 import dev.stationmaster.engine.stationclient.StationServices;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 
 /// Connects one client protocol to the life cycle of a node. Thread-safe.
@@ -25,7 +25,7 @@ public interface ProtocolProvider extends AutoCloseable {
     void start();
 
     /// Empty if there is no listener.
-    OptionalInt port();
+    Optional<Listener> listener();
 
     /// Runs cluster-wide cleanup. Called periodically on the meta leader, even if the protocol is disabled; may block.
     default void sweep() {}

@@ -12,6 +12,7 @@ import dev.stationmaster.engine.monitor.NodeReport;
 import dev.stationmaster.engine.monitor.SystemRequests;
 import dev.stationmaster.engine.net.ClientServer;
 import dev.stationmaster.engine.net.EventLoops;
+import dev.stationmaster.engine.net.Listener;
 import dev.stationmaster.engine.router.StreamSink;
 import dev.stationmaster.engine.session.Connection;
 import dev.stationmaster.engine.session.SessionRegistry;
@@ -49,6 +50,7 @@ final class ClientPart {
     private final Steps started;
     private final NodeCounters counters = new NodeCounters();
     private final SessionRegistry sessions = new SessionRegistry();
+    private final PortHandover handover = new PortHandover(this::listeners);
     private @Nullable EventLoops eventLoops;
     private @Nullable Claimed claimed;
     private volatile @Nullable MonitorServer monitor;
@@ -237,8 +239,7 @@ final class ClientPart {
                 "Entering lame duck mode; closing client connections within {} s",
                 terms.lameDuckDuration().toSeconds());
         Optional.ofNullable(webSocketDiscovery).ifPresent(WebSocketDiscovery::withdraw);
-        protocols.stopAccepting();
-        open.server().lameDuck(terms.lameDuckGrace(), terms.lameDuckDuration());
+        sendClientsAway(terms.lameDuckGrace(), terms.lameDuckDuration());
         parts.timer()
                 .scheduleWithFixedDelay(
                         () -> {
@@ -256,8 +257,7 @@ final class ClientPart {
         Optional.ofNullable(webSocketDiscovery).ifPresent(WebSocketDiscovery::withdraw);
         parts.acks().hold();
         parts.timer().scheduleWithFixedDelay(parts.acks()::flush, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        protocols.stopAccepting();
-        bound().server().lameDuck(EVICTION_GRACE, EVICTION_GRACE.multipliedBy(2));
+        sendClientsAway(EVICTION_GRACE, EVICTION_GRACE.multipliedBy(2));
     }
 
     int connections() {
@@ -266,8 +266,23 @@ final class ClientPart {
 
     /// Stops accepting clients and ends their connections. Returns at once.
     void disconnectAll() {
+        sendClientsAway(Duration.ZERO, Duration.ZERO);
+    }
+
+    private void sendClientsAway(Duration grace, Duration duration) {
         protocols.stopAccepting();
-        bound().server().lameDuck(Duration.ZERO, Duration.ZERO);
+        bound().server().lameDuck(grace, duration);
+        handover.onStoppedAccepting();
+    }
+
+    PortHandover handover() {
+        return handover;
+    }
+
+    private Map<String, Listener> listeners() {
+        Map<String, Listener> all = new LinkedHashMap<>(bound().server().listeners());
+        all.putAll(protocols.listeners());
+        return all;
     }
 
     /// Users have changed: ends the connections of those who are no longer let in.

@@ -182,6 +182,10 @@ final class Node implements AutoCloseable {
         return protocols;
     }
 
+    PortHandover portHandover() {
+        return clients.handover();
+    }
+
     int clientPort() {
         return clients.port();
     }

@@ -68,6 +68,7 @@ public final class NodeMain {
         ready.put("cluster", config.peerHost() + ":" + config.ports().cluster());
         ready.put("link", config.peerHost() + ":" + config.ports().link());
         ready.put("readsCommands", true);
+        ready.put("handsOverPorts", true);
         return new Program.Running(node, ready);
     }
 

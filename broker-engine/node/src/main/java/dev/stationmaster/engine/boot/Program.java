@@ -93,7 +93,14 @@ final class Program {
             ready.put("event", "ready");
             ready.putAll(running.ready());
             ready.put("pid", ProcessHandle.current().pid());
-            say(out, json ? JSON.writeValueAsString(ready) : plain(ready));
+            // A command may follow the ready line at once, and no report may precede it.
+            synchronized (this) {
+                if (supervised && running.node() instanceof Node node) {
+                    node.portHandover().reportTo(this::report);
+                    commands.setPortHandover(node.portHandover());
+                }
+                say(out, json ? JSON.writeValueAsString(ready) : plain(ready));
+            }
             isReady = true;
             stop.await();
             log().info("Shutting down");
@@ -110,6 +117,10 @@ final class Program {
         } finally {
             stopped.countDown();
         }
+    }
+
+    private synchronized void report(String line) {
+        say(out, line);
     }
 
     private int fail(Exception failure) {

@@ -8,6 +8,7 @@ import dev.stationmaster.engine.grpc.GrpcProvider;
 import dev.stationmaster.engine.meta.LeaderDuty;
 import dev.stationmaster.engine.mqtt.MqttProvider;
 import dev.stationmaster.engine.net.EventLoops;
+import dev.stationmaster.engine.net.Listener;
 import dev.stationmaster.engine.net.ReassemblyBudget;
 import dev.stationmaster.engine.protocolserver.FlowApi;
 import dev.stationmaster.engine.protocolserver.IncidentApi;
@@ -145,8 +146,15 @@ final class ProtocolPart implements ProtocolHost, AutoCloseable {
     /// The bound ports by protocol.
     synchronized Map<String, Integer> ports() {
         Map<String, Integer> bound = new LinkedHashMap<>();
-        providers.forEach(provider -> provider.port().ifPresent(port -> bound.put(provider.name(), port)));
+        listeners().forEach((protocol, listener) -> bound.put(protocol, listener.port()));
         return bound;
+    }
+
+    /// The listeners by protocol.
+    synchronized Map<String, Listener> listeners() {
+        Map<String, Listener> listeners = new LinkedHashMap<>();
+        providers.forEach(provider -> provider.listener().ifPresent(open -> listeners.put(provider.name(), open)));
+        return listeners;
     }
 
     /// Open connections stay; the registry ends them.

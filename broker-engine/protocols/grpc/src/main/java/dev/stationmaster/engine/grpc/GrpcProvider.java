@@ -1,11 +1,11 @@
 package dev.stationmaster.engine.grpc;
 
 import dev.stationmaster.engine.net.EventLoops;
+import dev.stationmaster.engine.net.Listener;
 import dev.stationmaster.engine.net.TlsSettings;
 import dev.stationmaster.engine.protocolserver.ProtocolHost;
 import dev.stationmaster.engine.protocolserver.ProtocolProvider;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// Provides gRPC. The server is created, and its port claimed, in [#start]. Thread-safe.
@@ -56,9 +56,9 @@ public final class GrpcProvider implements ProtocolProvider {
     }
 
     @Override
-    public OptionalInt port() {
+    public Optional<Listener> listener() {
         synchronized (host) {
-            return server == null ? OptionalInt.empty() : OptionalInt.of(server.port());
+            return Optional.ofNullable(server).map(GrpcServer::listener);
         }
     }
 

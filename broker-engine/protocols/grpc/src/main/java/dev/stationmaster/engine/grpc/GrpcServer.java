@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.grpc;
 
 import dev.stationmaster.engine.net.EventLoops;
+import dev.stationmaster.engine.net.Listener;
 import dev.stationmaster.engine.net.ProtocolPort;
 import dev.stationmaster.engine.net.TlsSettings;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
@@ -142,8 +143,8 @@ public final class GrpcServer implements AutoCloseable {
         port.start();
     }
 
-    public int port() {
-        return port.port();
+    public Listener listener() {
+        return port.listener();
     }
 
     /// Stops accepting connections and sends GOAWAY, so that new calls go to another node. Running calls continue until
