@@ -103,7 +103,8 @@ public final class ClusterQuery {
                 events.newest(EVENTS_MAX, event -> event.about().station() == null && rights.maySee(event))
                         .reversed(),
                 picture.ageMillis(),
-                cluster.map(ClusterReply::missingList).orElse(List.of()));
+                cluster.map(ClusterReply::missingList).orElse(List.of()),
+                supervised.map(SupervisorStatus::standardPorts).orElse(null));
     }
 
     public List<ClusterView.Node> nodes(Picture picture) {

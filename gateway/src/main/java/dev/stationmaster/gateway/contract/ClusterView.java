@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param events the newest 200 that are about no station, newest first
 /// @param ageMillis how old the figures are; a value that could not be refreshed is old, never guessed
 /// @param missing numbers of nodes that did not answer
+/// @param standardPorts null without a supervisor that hands them over, or while it does not respond
 public record ClusterView(
         String name,
         String version,
@@ -29,7 +30,44 @@ public record ClusterView(
         Totals totals,
         List<EventView> events,
         long ageMillis,
-        List<Integer> missing) {
+        List<Integer> missing,
+        @Nullable StandardPorts standardPorts) {
+
+    /// A cluster whose nodes do not hand over the standard ports.
+    public ClusterView(
+            String name,
+            String version,
+            String sync,
+            long uptimeMillis,
+            String state,
+            String sentence,
+            @Nullable Trouble trouble,
+            List<Node> nodes,
+            List<Service> services,
+            List<Group> groups,
+            List<Placement> partitions,
+            Totals totals,
+            List<EventView> events,
+            long ageMillis,
+            List<Integer> missing) {
+        this(
+                name,
+                version,
+                sync,
+                uptimeMillis,
+                state,
+                sentence,
+                trouble,
+                nodes,
+                services,
+                groups,
+                partitions,
+                totals,
+                events,
+                ageMillis,
+                missing,
+                null);
+    }
 
     /// Why the cluster is not healthy, the worst first.
     public enum TroubleKind {
@@ -304,6 +342,7 @@ public record ClusterView(
                 totals,
                 List.of(),
                 ageMillis,
-                missing);
+                missing,
+                standardPorts);
     }
 }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param state of the supervisor: `starting`, `running` or `stopping`
 /// @param health of the cluster: `healthy`, `degraded`, `down` or `unknown`
 /// @param scaling null unless the number of nodes is being changed
+/// @param standardPorts null from a supervisor of an earlier release
 public record SupervisorStatus(
         boolean ok,
         boolean running,
@@ -31,7 +32,50 @@ public record SupervisorStatus(
         Releases release,
         String health,
         @Nullable ScaleProgress scaling,
-        Protocols protocols) {
+        Protocols protocols,
+        @Nullable StandardPorts standardPorts) {
+
+    /// The status of a supervisor that does not hand over the standard ports.
+    public SupervisorStatus(
+            boolean ok,
+            boolean running,
+            String state,
+            String name,
+            String sync,
+            List<Node> nodes,
+            Service gateway,
+            Service postgres,
+            long supervisorPid,
+            String rest,
+            String api,
+            String exporter,
+            long uptimeMs,
+            String data,
+            Releases release,
+            String health,
+            @Nullable ScaleProgress scaling,
+            Protocols protocols) {
+        this(
+                ok,
+                running,
+                state,
+                name,
+                sync,
+                nodes,
+                gateway,
+                postgres,
+                supervisorPid,
+                rest,
+                api,
+                exporter,
+                uptimeMs,
+                data,
+                release,
+                health,
+                scaling,
+                protocols,
+                null);
+    }
 
     /// The status of a cluster without MQTT, AMQP and gRPC.
     public SupervisorStatus(
@@ -171,7 +215,8 @@ public record SupervisorStatus(
                 release,
                 health,
                 scaling,
-                protocols);
+                protocols,
+                standardPorts);
     }
 
     /// How MQTT, AMQP and gRPC are served. Their addresses are those of each node.

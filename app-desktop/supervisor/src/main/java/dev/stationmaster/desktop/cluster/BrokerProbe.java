@@ -12,27 +12,50 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /// Asks a node one thing on a connection of its own, in the NATS protocol.
 final class BrokerProbe {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
     private static final int LINES_MAX = 16;
+    private static final Pattern SERVER_NAME = Pattern.compile("\"server_name\":\"([^\"]*)\"");
 
     private final String host;
     private final int port;
     private final Optional<SSLContext> tls;
     private final int timeoutMillis;
 
-    BrokerProbe(String host, int port, Optional<SSLContext> tls) {
-        this(host, port, tls, DEFAULT_TIMEOUT);
-    }
+    /// Of the only node whose response counts; `""` for any.
+    private final String serverName;
 
-    BrokerProbe(String host, int port, Optional<SSLContext> tls, Duration timeout) {
+    BrokerProbe(String host, int port, Optional<SSLContext> tls, Duration timeout, String serverName) {
+        this.serverName = serverName;
         this.timeoutMillis = (int) timeout.toMillis();
         this.host = host;
         this.port = port;
         this.tls = tls;
+    }
+
+    /// Fails if another node holds that node's port.
+    static BrokerProbe ofNode(ClusterPlan plan, int node) {
+        return of(plan, node, DEFAULT_TIMEOUT, ClusterPlan.serverName(node));
+    }
+
+    /// Asks the node that holds the standard ports.
+    static BrokerProbe ofCluster(ClusterPlan plan, Duration timeout) {
+        return of(plan, 1, timeout, "");
+    }
+
+    private static BrokerProbe of(ClusterPlan plan, int node, Duration timeout, String serverName) {
+        return new BrokerProbe(
+                plan.reachableHost(),
+                plan.ports().of(PortKey.CLIENT, node),
+                plan.tls().map(files -> files.ofOwnClients().clientContext()),
+                timeout,
+                serverName);
     }
 
     /// `""` when the login works, else why not.
@@ -91,12 +114,17 @@ final class BrokerProbe {
     private Socket connect(Socket plain) throws IOException {
         plain.connect(new InetSocketAddress(host, port), timeoutMillis);
         plain.setSoTimeout(timeoutMillis);
-        if (tls.isEmpty()) {
-            return plain;
+        // INFO comes in clear text, and nothing after it until the handshake or the login.
+        requireNode(
+                new BufferedReader(new InputStreamReader(plain.getInputStream(), StandardCharsets.UTF_8)).readLine());
+        return tls.isEmpty() ? plain : tls.get().getSocketFactory().createSocket(plain, host, port, true);
+    }
+
+    private void requireNode(@Nullable String info) throws IOException {
+        Matcher name = SERVER_NAME.matcher(Objects.requireNonNullElse(info, ""));
+        if (!serverName.isEmpty() && name.find() && !name.group(1).equals(serverName)) {
+            throw new IOException("another node, " + name.group(1) + ", holds its port " + port);
         }
-        // INFO comes in clear text, and nothing after it until the handshake.
-        new BufferedReader(new InputStreamReader(plain.getInputStream(), StandardCharsets.UTF_8)).readLine();
-        return tls.get().getSocketFactory().createSocket(plain, host, port, true);
     }
 
     private static String answer(BufferedReader in) throws IOException {

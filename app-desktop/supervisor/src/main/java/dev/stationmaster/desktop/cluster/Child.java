@@ -1,22 +1,30 @@
 package dev.stationmaster.desktop.cluster;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /// A started process of ours. Its stdin is a pipe that only we hold: when we die it closes, and the child ends
 /// itself. Its first line on stdout says that it is ready or why not. Thread-safe.
-final class Child {
+final class Child implements PortTakeover.NodeProcess {
     private static final int FIRST_LINE_BYTES_MAX = 64 << 10;
+
+    /// It may follow an unfinished line of the JVM's own output.
+    private static final Pattern PORT_REPORT = Pattern.compile("ports-(withdrawn|open( \\d{1,5})*)$");
 
     /// Of a JVM with `-XX:+ExitOnOutOfMemoryError`, and of a process that reports a port that is taken.
     static final int OUT_OF_MEMORY_EXIT_CODE = 3;
@@ -26,6 +34,7 @@ final class Child {
     private final BoundedLog log;
     private final CompletableFuture<JsonNode> ready = new CompletableFuture<>();
     private volatile boolean reportedFailure;
+    private volatile Consumer<String> portReports = _ -> {};
 
     private Child(Process process, String name, BoundedLog log) {
         this.process = process;
@@ -76,7 +85,8 @@ final class Child {
         return ready.isDone() && !reportedFailure && !isAlive() && process.exitValue() == OUT_OF_MEMORY_EXIT_CODE;
     }
 
-    boolean isAlive() {
+    @Override
+    public boolean isAlive() {
         return process.isAlive();
     }
 
@@ -101,13 +111,25 @@ final class Child {
     }
 
     /// Writes a line to its stdin. Does nothing if it is ending.
-    void sendCommand(String line) {
+    @Override
+    public void sendCommand(String line) {
         try {
             process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
             process.getOutputStream().flush();
         } catch (IOException _) {
             // The pipe is closed only when the process ends.
         }
+    }
+
+    /// Whether it is a node that takes part in the [PortTakeover].
+    boolean handsOverPorts() {
+        return ready.state() == Future.State.SUCCESS
+                && ready.resultNow().path("handsOverPorts").asBoolean(false);
+    }
+
+    /// @param reports receives the node's lines for the [PortTakeover], on another thread
+    void onPortReport(Consumer<String> reports) {
+        portReports = reports;
     }
 
     /// SIGKILL.
@@ -141,7 +163,28 @@ final class Child {
             ready.completeExceptionally(
                     ClusterException.failed("SM-PROCESS-START", name + " " + end + " (log: " + log.file() + ")"));
         }
-        log.copyFrom(out, name);
+        if (handsOverPorts()) {
+            readPortReports(out);
+        } else {
+            log.copyFrom(out, name);
+        }
+    }
+
+    /// Other lines, such as a thread dump of the JVM, go to the log.
+    private void readPortReports(InputStream out) {
+        try (BufferedReader lines = new BufferedReader(new InputStreamReader(out, StandardCharsets.ISO_8859_1))) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                Matcher report = PORT_REPORT.matcher(line);
+                if (report.find()) {
+                    portReports.accept(report.group());
+                } else {
+                    byte[] bytes = (line + "\n").getBytes(StandardCharsets.ISO_8859_1);
+                    log.append(bytes, bytes.length);
+                }
+            }
+        } catch (IOException _) {
+            // The process has ended.
+        }
     }
 
     private ClusterException told(JsonNode line) {

@@ -35,6 +35,10 @@ record ClusterPlan(
     static final int MAX_PAYLOAD = 8 << 20;
     private static final Duration SYNC_INTERVAL = Duration.ofSeconds(1);
 
+    static String serverName(int node) {
+        return "memphis-" + (node - 1);
+    }
+
     List<Integer> nodes() {
         return IntStream.rangeClosed(1, identity.nodes()).boxed().toList();
     }
@@ -152,7 +156,7 @@ record ClusterPlan(
     private NodeConfig nodeConfig(int node, List<String> diskIds) {
         return new NodeConfig(
                 node,
-                "memphis-" + (node - 1),
+                serverName(node),
                 identity.name(),
                 secrets.clusterSecret(),
                 data.node(node),

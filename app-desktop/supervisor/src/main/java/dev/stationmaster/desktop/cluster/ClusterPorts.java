@@ -76,6 +76,18 @@ record ClusterPorts(Map<String, Integer> byName) {
         return new ClusterPorts(ports);
     }
 
+    /// The ports of node 1 on which clients connect, by key.
+    Map<String, Integer> standard() {
+        Map<String, Integer> ports = new LinkedHashMap<>();
+        names(1, protocols()).stream()
+                .map(Name::key)
+                .filter(key -> key == PortKey.CLIENT
+                        || key == PortKey.WEBSOCKET
+                        || key.protocol().isPresent())
+                .forEach(key -> ports.put(key.word(), of(key)));
+        return ports;
+    }
+
     /// The protocols that have ports.
     Set<ClientProtocol> protocols() {
         return Arrays.stream(ClientProtocol.values())

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -136,11 +135,9 @@ final class ClusterStartup {
         Secrets secrets = plan.secrets();
         String user = asRoot ? "root" : secrets.internalUser();
         String password = asRoot ? secrets.rootPassword() : secrets.internalPassword();
-        Optional<SSLContext> tls = plan.tls().map(files -> files.ofOwnClients().clientContext());
         long deadline = System.nanoTime() + LOGIN_PATIENCE.toNanos();
         for (int node : nodes.ready()) {
-            BrokerProbe probe =
-                    new BrokerProbe(plan.reachableHost(), plan.ports().of(PortKey.CLIENT, node), tls);
+            BrokerProbe probe = BrokerProbe.ofNode(plan, node);
             for (String why = probe.login(user, password); !why.isEmpty(); why = probe.login(user, password)) {
                 if (state.isStopping()) {
                     throw ClusterException.failed("SM-STOPPED", "stopped during startup");

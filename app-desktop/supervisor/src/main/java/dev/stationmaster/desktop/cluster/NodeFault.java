@@ -127,10 +127,7 @@ final class NodeFault implements FaultLease.Target {
     private String request(String subject, String body) {
         ClusterPlan plan = cluster.plan();
         int asked = node == 1 ? 2 : 1;
-        BrokerProbe probe = new BrokerProbe(
-                plan.reachableHost(),
-                plan.ports().of(PortKey.CLIENT, asked),
-                plan.tls().map(files -> files.ofOwnClients().clientContext()));
+        BrokerProbe probe = BrokerProbe.ofNode(plan, asked);
         try {
             return probe.request(plan.secrets().internalUser(), plan.secrets().internalPassword(), subject, body);
         } catch (IOException cause) {

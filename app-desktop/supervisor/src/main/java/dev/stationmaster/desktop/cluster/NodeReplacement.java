@@ -148,10 +148,7 @@ final class NodeReplacement {
 
     private Inventory inventoryOf(int asked) {
         ClusterPlan plan = currentPlan.get();
-        BrokerProbe probe = new BrokerProbe(
-                plan.reachableHost(),
-                plan.ports().of(PortKey.CLIENT, asked),
-                plan.tls().map(files -> files.ofOwnClients().clientContext()));
+        BrokerProbe probe = BrokerProbe.ofNode(plan, asked);
         Secrets secrets = plan.secrets();
         return new ScaleClient((subject, body) ->
                         probe.request(secrets.internalUser(), secrets.internalPassword(), subject, body))

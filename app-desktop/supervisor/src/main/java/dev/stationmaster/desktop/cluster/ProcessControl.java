@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,7 @@ final class ProcessControl {
     private final SupervisorLoop loop;
     private final BooleanSupplier isStopping;
     private final Path logs;
+    private volatile Optional<NodePorts> ports = Optional.empty();
 
     ProcessControl(SupervisorLoop loop, BooleanSupplier isStopping, Path logs) {
         this.loop = loop;
@@ -31,8 +33,14 @@ final class ProcessControl {
         this.logs = logs;
     }
 
+    /// From now on, starts and stops include the handover of the standard ports.
+    void setPorts(NodePorts nodePorts) {
+        ports = Optional.of(nodePorts);
+    }
+
     void start(Supervised process) {
         await(launch(process), List.of());
+        ports.ifPresent(NodePorts::awaitHandover);
     }
 
     /// Completes when the process is ready.
@@ -52,11 +60,13 @@ final class ProcessControl {
     }
 
     void stop(Supervised process) {
+        ports.ifPresent(nodePorts -> loop.callAndWait(process::child).ifPresent(nodePorts::vacate));
         end(process, false);
     }
 
     void kill(Supervised process) {
         end(process, true);
+        ports.ifPresent(NodePorts::awaitHandover);
     }
 
     private void end(Supervised process, boolean hard) {

@@ -5,15 +5,19 @@ import dev.stationmaster.metadata.OwnedDirectory;
 import dev.stationmaster.metadata.Release;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The release that each process of a cluster is started as: the supervisor's own, whatever is installed meanwhile,
 /// until a [RollingRestart] moves it on. Thread-safe.
 final class Releases implements AutoCloseable {
+    private static final Pattern VERSION_NUMBER = Pattern.compile("\\d{1,9}");
+
     private final Installation installation;
     private final OwnedDirectory refuge;
     private final Release own;
@@ -60,6 +64,19 @@ final class Releases implements AutoCloseable {
 
     synchronized Release of(String process) {
         return heldFor(process).release();
+    }
+
+    /// Whether the process is started as a version before the supervisor's, as after a downgrade.
+    synchronized boolean isEarlier(String process) {
+        return Arrays.compare(numbers(of(process)), numbers(own)) < 0;
+    }
+
+    private static int[] numbers(Release release) {
+        return VERSION_NUMBER
+                .matcher(release.version())
+                .results()
+                .mapToInt(number -> Integer.parseInt(number.group()))
+                .toArray();
     }
 
     /// The gateway is the last to be moved on, so its release is the cluster's.

@@ -106,10 +106,7 @@ final class RollingRestart {
     /// Waits until one of the remaining nodes may be stopped and returns it. With none remaining, waits until all
     /// replicas are in sync.
     private Optional<Integer> awaitNext(int asked, List<Integer> remaining) {
-        BrokerProbe probe = new BrokerProbe(
-                plan.reachableHost(),
-                plan.ports().of(PortKey.CLIENT, asked),
-                plan.tls().map(files -> files.ofOwnClients().clientContext()));
+        BrokerProbe probe = BrokerProbe.ofNode(plan, asked);
         Secrets secrets = plan.secrets();
         long start = System.nanoTime();
         while (true) {

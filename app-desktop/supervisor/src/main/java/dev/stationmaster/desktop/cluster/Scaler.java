@@ -48,14 +48,10 @@ final class Scaler {
         this.busy = busy;
     }
 
-    /// Its requests go to node 1, which never leaves.
+    /// Its requests go to the standard port, which outlasts any change.
     static ScaleClient clientOf(ClusterPlan plan) {
         Secrets secrets = plan.secrets();
-        return new ScaleClient((subject, body) -> new BrokerProbe(
-                        plan.reachableHost(),
-                        plan.ports().of(PortKey.CLIENT, 1),
-                        plan.tls().map(files -> files.ofOwnClients().clientContext()),
-                        ScaleClient.TIMEOUT)
+        return new ScaleClient((subject, body) -> BrokerProbe.ofCluster(plan, ScaleClient.TIMEOUT)
                 .request(secrets.internalUser(), secrets.internalPassword(), subject, body));
     }
 

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.gateway.contract.ScaleProgress;
+import dev.stationmaster.gateway.contract.StandardPorts;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ final class StatusReport {
             Supervised gateway,
             Releases releases,
             @Nullable ScaleProgress scaling,
+            StandardPorts standardPorts,
             String state,
             long uptimeMillis) {
         List<SupervisorStatus.Node> views = nodes.entrySet().stream()
@@ -48,7 +50,8 @@ final class StatusReport {
                 releases.status(),
                 "unknown",
                 scaling,
-                plan.protocols());
+                plan.protocols(),
+                standardPorts);
     }
 
     /// Only the gateway knows whether it was told to speak TLS there.

@@ -48,12 +48,14 @@ final class Supervised {
 
     /// @param command made anew for each start
     /// @param tryGrowHeap gives the next command a larger heap, if that is possible
+    /// @param onStart is told of each new process
     record Program(
             String name,
             Supplier<List<String>> command,
             BoundedLog log,
             RestartPolicy policy,
-            BooleanSupplier tryGrowHeap) {}
+            BooleanSupplier tryGrowHeap,
+            Consumer<Child> onStart) {}
 
     private final Program program;
     private final SupervisorLoop loop;
@@ -161,6 +163,7 @@ final class Supervised {
         try {
             Child started = Child.start(program.name(), program.command().get(), ENVIRONMENT, program.log());
             child = started;
+            program.onStart().accept(started);
             processes.add(program.name(), started.handle());
             // Who waits for it hears of it after the state has changed.
             CompletableFuture<JsonNode> ready =

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.engine.DeferredPorts;
 import dev.stationmaster.engine.DiskReserve;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,7 @@ final class SupervisedNodes {
     private final Optional<PortChoice> automaticPorts;
     private final NodeDisks disks;
     private final Releases releases;
+    private final NodePorts nodePorts;
     private final Function<Supervised.Program, Supervised> supervise;
     private final long initialHeapMebibytes;
     private volatile Current current;
@@ -30,12 +32,14 @@ final class SupervisedNodes {
             Optional<PortChoice> automaticPorts,
             NodeDisks disks,
             Releases releases,
+            NodePorts nodePorts,
             Function<Supervised.Program, Supervised> supervise) {
         this.options = options;
         this.programs = programs;
         this.automaticPorts = automaticPorts;
         this.disks = disks;
         this.releases = releases;
+        this.nodePorts = nodePorts;
         this.supervise = supervise;
         options.diskLimit().ifPresent(size -> NodeLimits.writeDisk(plan.data(), size));
         this.initialHeapMebibytes = NodeMemory.chooseMebibytes(
@@ -53,6 +57,10 @@ final class SupervisedNodes {
 
     Map<Integer, Supervised> processes() {
         return current.processes();
+    }
+
+    NodePorts ports() {
+        return nodePorts;
     }
 
     String diskId(int node) {
@@ -103,13 +111,17 @@ final class SupervisedNodes {
                 () -> command(node, memory),
                 new BoundedLog(options.data().log(name)),
                 RestartPolicy.ofNode(() -> DiskReserve.isTouched(options.data().node(node))),
-                memory::tryGrow);
+                memory::tryGrow,
+                child -> nodePorts.watch(node, child));
     }
 
     private synchronized List<String> command(int node, NodeMemory memory) {
         memory.reload(options.data(), plan().nodes().size());
         List<String> jvmOptions = new ArrayList<>(JavaCommand.clusterOptions(options.data()));
         jvmOptions.addAll(NodeLimits.nodeOptions(options.data()));
+        if (node == 1 && nodePorts.prepareFirstNode(!releases.isEarlier(Supervised.nodeName(node)))) {
+            jvmOptions.add("-D" + DeferredPorts.PROPERTY + "=true");
+        }
         List<String> command = JavaCommand.node(
                 releases.classPath(Supervised.nodeName(node)),
                 JavaCommand.isTraining() && node == 1 ? Training.NODE_MAIN : programs.nodeMain(),

@@ -240,8 +240,10 @@ public final class Supervisor {
         socket = control;
         writeSupervisorFile(control.path());
         Releases releases = new Releases(installation, data.keptReleases(), plan.nodes());
-        SupervisedNodes nodes =
-                new SupervisedNodes(options, programs, plan, automaticPorts, disks, releases, this::supervised);
+        NodePorts nodePorts = new NodePorts(ports, check, loop, state::isStopping);
+        processControl.setPorts(nodePorts);
+        SupervisedNodes nodes = new SupervisedNodes(
+                options, programs, plan, automaticPorts, disks, releases, nodePorts, this::supervised);
         NodeProcesses nodeProcesses = new NodeProcesses(nodes, loop, processControl);
         return new ManagedCluster(
                 nodes,
@@ -334,7 +336,8 @@ public final class Supervisor {
                 command,
                 new BoundedLog(data.log(Supervised.GATEWAY)),
                 RestartPolicy.ofService(() -> DiskReserve.isTouched(data.root())),
-                () -> false));
+                () -> false,
+                _ -> {}));
     }
 
     private Supervised supervised(Supervised.Program program) {

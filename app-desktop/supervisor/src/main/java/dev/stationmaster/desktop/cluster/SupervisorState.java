@@ -51,6 +51,7 @@ final class SupervisorState {
                     made.gateway(),
                     made.releases(),
                     scaling,
+                    made.members().ports().status(),
                     phase(),
                     uptimeMillis());
         });

@@ -13,6 +13,7 @@ import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.cluster.RecoveryAdvice;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.StandardPorts;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.Release;
 import java.io.File;
@@ -163,7 +164,8 @@ public final class LocalDoctor {
         return ports(taken, warnings, "All " + ports.size() + " ports of the next start are free.");
     }
 
-    /// A process that runs holds its ports; another program may have taken those of one that does not.
+    /// A process that runs holds its ports; another program may have taken those of one that does not,
+    /// unless they have passed to another node.
     private Finding portsOfRunningCluster(SupervisorStatus running) {
         Map<Integer, String> released = new TreeMap<>();
         for (SupervisorStatus.Node node : running.nodes()) {
@@ -173,6 +175,14 @@ public final class LocalDoctor {
                                 node.protocols().all().stream())
                         .forEach(address ->
                                 released.put(URI.create("tcp://" + address).getPort(), "node " + node.id()));
+            }
+        }
+        StandardPorts standard = running.standardPorts();
+        if (standard != null) {
+            standard.open().forEach(released::remove);
+            // Without a holder, they are about to be opened or belong to a node that is down.
+            if (standard.node() != 0) {
+                standard.closed().forEach(port -> released.put(port, "node 1"));
             }
         }
         if (running.gateway().pid() == null) {

@@ -76,7 +76,8 @@ class NodeMemoryTest {
                 // In no folder, so that nothing is written while the test's own is deleted.
                 new BoundedLog(directory.resolve("none/log")),
                 RestartPolicy.ofNode(() -> false),
-                memory::tryGrow);
+                memory::tryGrow,
+                _ -> {});
         try (SupervisorLoop loop = new SupervisorLoop()) {
             Supervised node = new Supervised(program, loop, new Processes(data), () -> true);
             try {

@@ -199,6 +199,7 @@ class ScalerTest implements Scaler.NodeControl {
                 Optional.of(PortChoice.of(new PortCheck(options.host()), data(), options.bases())),
                 new NodeDisks(data(), identity, secrets),
                 releases,
+                new NodePorts(plan.ports(), new PortCheck(options.host()), loop, () -> false),
                 program -> new Supervised(program, loop, new Processes(data()), () -> false));
         running.clear();
         IntStream.rangeClosed(1, identity.stableNodes()).forEach(running::add);
