@@ -4,6 +4,7 @@ import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.HealthProbe;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
 import dev.stationmaster.desktop.i18n.AttentionText;
+import dev.stationmaster.desktop.i18n.StandardPortsText;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.task.Problem;
@@ -14,6 +15,7 @@ import dev.stationmaster.gateway.api.ScaleEndpoints;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ScaleProgress;
+import dev.stationmaster.gateway.contract.StandardPorts;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -101,6 +104,7 @@ final class StatusCommand implements Callable<Integer> {
                     cluster.nodes().stream().map(ClusterView.Node::protocols).toList(),
                     SupervisorStatus.Protocols.NONE,
                     LABEL_WIDTH));
+            portsLine(cluster.standardPorts(), cluster.nodes().size()).ifPresent(lines::add);
             if (!remote.json()) {
                 lines.forEach(Output.stdout()::println);
             }
@@ -236,6 +240,7 @@ final class StatusCommand implements Callable<Integer> {
                         status.protocols(),
                         LABEL_WIDTH)
                 .forEach(out::println);
+        portsLine(status.standardPorts(), status.nodes().size()).ifPresent(out::println);
         print("gateway", status.gateway(), status.api(), out);
         print("database", status.postgres(), "", out);
         out.println("  data      " + status.data());
@@ -249,6 +254,13 @@ final class StatusCommand implements Callable<Integer> {
             out.println("The supervisor and the database stay on release " + release.supervisor()
                     + " until the cluster is stopped and started.");
         }
+    }
+
+    /// Empty for a single node, which has none to hand its ports to.
+    private static Optional<String> portsLine(@Nullable StandardPorts ports, int nodes) {
+        return Optional.ofNullable(ports)
+                .filter(_ -> nodes > 1)
+                .map(held -> "  ports     " + StandardPortsText.of(held));
     }
 
     private static void print(String name, SupervisorStatus.Service service, String address, Output out) {

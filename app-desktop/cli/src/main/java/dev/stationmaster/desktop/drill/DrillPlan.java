@@ -41,7 +41,7 @@ public record DrillPlan(Fault fault, int node, int seconds, List<String> consequ
         }
         consequences.add(unavailable.isEmpty() ? t("drill.plan.available") : t("drill.plan.unavailable", unavailable));
         boolean hangs = fault == Fault.FREEZE_NODE || fault == Fault.ISOLATE_NODE;
-        consequences.add(hangs ? t("drill.plan.clients.hang", node) : NodeClientsText.of(cluster, node));
+        consequences.add(hangs ? NodeClientsText.ofHanging(cluster, node) : NodeClientsText.of(cluster, node));
         consequences.add(t("drill.plan.workload", DrillWorkload.RATE_PER_SECOND, node));
         return new DrillPlan(fault, node, seconds, List.copyOf(consequences));
     }

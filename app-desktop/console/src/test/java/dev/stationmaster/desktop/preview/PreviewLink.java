@@ -64,6 +64,7 @@ import dev.stationmaster.gateway.contract.SchemaRule;
 import dev.stationmaster.gateway.contract.SchemaTrial;
 import dev.stationmaster.gateway.contract.SchemaView;
 import dev.stationmaster.gateway.contract.SchemasView;
+import dev.stationmaster.gateway.contract.StandardPorts;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationDefaultsView;
 import dev.stationmaster.gateway.contract.StationHistoryView;
@@ -297,7 +298,8 @@ public class PreviewLink implements ConsoleLink {
                 isNew ? new ClusterView.Totals(0.0, 0.0, 0L, 0L) : new ClusterView.Totals(1240.0, 2391.0, 342L, 17L),
                 events,
                 300,
-                List.of());
+                List.of(),
+                new StandardPorts(1, List.of(6666, 7770, 1883, 5672), List.of(), wounded ? List.of(2) : List.of(2, 3)));
     }
 
     private static EventView event(long secondsAgo, EventKind kind, String text) {

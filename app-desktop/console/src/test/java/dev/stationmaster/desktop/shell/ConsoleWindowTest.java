@@ -279,6 +279,19 @@ class ConsoleWindowTest extends WindowTest {
     }
 
     @Test
+    void theHolderOfTheStandardPortsAndItsSuccessorAreNamed(FxRobot robot) {
+        seen(robot, "#act-node-1-kill");
+        assertThat(robot.lookup("#cluster-standard-ports").<Label>query().getText())
+                .isEqualTo("Node 1 holds the standard ports 6666, 7770, 1883, 5672.");
+        robot.interact(() -> robot.lookup("#act-node-1-kill").queryButton().fire());
+        seen(robot, "#dialog-act");
+        assertThat(robot.lookup(".dialog-text").<Label>query().getText())
+                .contains("Node 2 takes over the standard ports")
+                .doesNotContain("stay disconnected");
+        robot.interact(() -> robot.lookup("#dialog-cancel").queryButton().fire());
+    }
+
+    @Test
     void killAsksFirstAndIsCalledOnce(FxRobot robot) {
         seen(robot, "#act-node-3-kill");
         // A mouse click can miss a button that is still being laid out.

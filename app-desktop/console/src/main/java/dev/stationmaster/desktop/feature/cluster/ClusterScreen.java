@@ -18,6 +18,7 @@ import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.control.WrappedColumn;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.NodeClientsText;
+import dev.stationmaster.desktop.i18n.StandardPortsText;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink.NodeAction;
 import dev.stationmaster.desktop.live.Lifetime;
@@ -32,6 +33,7 @@ import dev.stationmaster.desktop.shell.ShellModel;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.EventView;
+import dev.stationmaster.gateway.contract.StandardPorts;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +77,7 @@ public final class ClusterScreen implements Screen {
     private final Beginning beginning;
     private final FirstSteps steps;
     private final NodeLine line;
+    private final Label standardPorts = Labels.paragraph("", "key-value");
     private final FlowPane services = new FlowPane(24, 7);
     private final BorderPane nodesBody = new BorderPane();
     private final PartitionGrid grid;
@@ -184,7 +187,12 @@ public final class ClusterScreen implements Screen {
         services.getStyleClass().add("services");
         services.setMinWidth(150);
         line.setPrefWidth(0);
-        nodesBody.setCenter(line);
+        standardPorts.setId("cluster-standard-ports");
+        standardPorts.visibleProperty().bind(standardPorts.textProperty().isNotEmpty());
+        standardPorts.managedProperty().bind(standardPorts.visibleProperty());
+        standardPorts.setPrefWidth(0);
+        standardPorts.setMaxWidth(Double.MAX_VALUE);
+        nodesBody.setCenter(new VBox(8, line, standardPorts));
         nodesBody.setMinWidth(0);
         nodesBody.getStyleClass().add("nodes-body");
         return new Card(nodesBody);
@@ -234,6 +242,8 @@ public final class ClusterScreen implements Screen {
         showSummary(view);
         steps.show(all);
         line.show(view.nodes(), current, model.busy(), clock.millis());
+        StandardPorts ports = view.standardPorts();
+        standardPorts.setText(current && ports != null && all > 1 ? StandardPortsText.of(ports) : "");
         placeServices();
 
         servicesDrawing.of(List.of(view.services(), current), () -> services(view, current));
@@ -314,11 +324,20 @@ public final class ClusterScreen implements Screen {
         ViewState<ClusterView> state = model.live().state();
         return switch (action) {
             case START, STEP_DOWN -> deed;
-            case STOP, KILL, RESTART ->
-                deed.saying(state.best()
+            case STOP, KILL, RESTART -> {
+                Deed explained =
+                        deed.saying(state.best()
                                         .map(view -> NodeClientsText.of(view, node) + "\n\n")
-                                        .orElse("") + NodeOutage.describe(state, node) + "\n\n" + known.text(".text"))
-                        .previewing(link -> List.of(NodeOutage.strandedClients(link, node)));
+                                        .orElse("") + NodeOutage.describe(state, node) + "\n\n" + known.text(".text"));
+                boolean hasStandardPorts = state.best()
+                        .filter(view -> NodeClientsText.keepsStandardPortsOpen(view, node))
+                        .isPresent();
+                // All clients of node 1 use the standard ports.
+                yield node == 1 && hasStandardPorts
+                        ? explained
+                        : explained.previewing(
+                                link -> List.of(NodeOutage.strandedClients(link, node, hasStandardPorts)));
+            }
             case REPLACE -> deed.saying(known.text(".text")).previewing(link -> List.of(link.previewReplacement(node)));
         };
     }

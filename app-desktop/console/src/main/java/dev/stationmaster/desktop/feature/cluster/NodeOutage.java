@@ -36,7 +36,9 @@ final class NodeOutage {
     }
 
     /// Names the node's clients that do not learn the addresses of other nodes. Blocks.
-    static String strandedClients(ConsoleLink link, int node) {
+    ///
+    /// @param hasStandardPorts whether another node will accept on the standard ports
+    static String strandedClients(ConsoleLink link, int node, boolean hasStandardPorts) {
         ConnectionsView list;
         try {
             list = link.connections().list("node:" + node, ConnectionsView.Order.USER);
@@ -55,8 +57,11 @@ final class NodeOutage {
         if (clients.isEmpty()) {
             return t(isComplete ? "cluster.outage.clients.none" : "cluster.outage.clients.unknown", node);
         }
-        return t(
-                isComplete ? "cluster.outage.clients" : "cluster.outage.clients.some", VisibleText.line(some(clients)));
+        String names = VisibleText.line(some(clients));
+        if (hasStandardPorts) {
+            return t(isComplete ? "cluster.outage.clients.standard" : "cluster.outage.clients.standard.some", names);
+        }
+        return t(isComplete ? "cluster.outage.clients" : "cluster.outage.clients.some", names);
     }
 
     private static String some(List<String> names) {
