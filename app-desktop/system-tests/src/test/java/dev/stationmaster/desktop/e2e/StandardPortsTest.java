@@ -82,15 +82,17 @@ class StandardPortsTest {
             cluster.killNode(3);
             try (ServerSocket _ = new ServerSocket(mqtt, 1, InetAddress.getLoopbackAddress())) {
                 cluster.run("node", "start", "2");
-                eventually(
-                        () -> assertThat(cluster.status().at("/standardPorts/node").asInt())
-                                .isEqualTo(2));
-                assertThat(cluster.status().at("/standardPorts/closed").toString()).isEqualTo("[" + mqtt + "]");
+                eventually(() -> assertThat(
+                                cluster.status().at("/standardPorts/node").asInt())
+                        .isEqualTo(2));
+                assertThat(cluster.status().at("/standardPorts/closed").toString())
+                        .isEqualTo("[" + mqtt + "]");
                 assertThat(portsCheck(cluster).toString())
-                        .contains("Port " + mqtt, "pid " + ProcessHandle.current().pid());
+                        .contains(
+                                "Port " + mqtt, "pid " + ProcessHandle.current().pid());
             }
-            eventually(
-                    () -> assertThat(cluster.status().at("/standardPorts/closed")).isEmpty());
+            eventually(() ->
+                    assertThat(cluster.status().at("/standardPorts/closed")).isEmpty());
             handshake(cluster, mqtt);
         }
     }
