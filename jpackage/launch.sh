@@ -1,12 +1,25 @@
 # shellcheck shell=sh disable=SC2034,SC2154
 # Sourced after jvm.conf by the launchers of a checkout and of a package. Sets `jit`, `memory`, `terminal` and the environment
 # for the command in the arguments.
-case "$* " in
-  ' ' | --data* | --api* | --autostart*) program=stationmaster jit=$jit_bulk ;;
+
+# Sets `first`, `second` and `words` to the arguments from the command's name on; global options may precede it. See Grammar.
+find_command() {
+  while :; do
+    case ${1:-} in
+      --json | --password-stdin | --data=* | --cluster=* | --api=* | --user=* | -u=* | --password=* | --tls-*=*) shift ;;
+      --data | --cluster | --api | --user | -u | --password | --tls-*) shift; [ $# = 0 ] || shift ;;
+      *) break ;;
+    esac
+  done
+  first=${1:-} second=${2:-} words=$*
+}
+find_command "$@"
+case "$words " in
+  ' ' | --autostart*) program=stationmaster jit=$jit_bulk ;;
   'broker '* | 'node run '*) program=node jit=$jit_server ;;
   'gateway run '*) program=gateway jit=$jit_server ;;
   'bench '* | 'backup '* | 'restore '*) program=cli jit=$jit_bulk ;;
-  'up '*'--detach '* | 'up '*'--temporary '*) program=cli jit=$jit_short ;;
+  'up '*'--detach '* | 'up'*' -d '* | 'up '*'--temporary '*) program=cli jit=$jit_short ;;
   'up '*) program=supervisor jit=$jit_short ;;
   *) program=cli jit=$jit_short ;;
 esac
@@ -33,7 +46,7 @@ esac
 for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
   eval "options=\${$variable:-}"
   [ -n "$options" ] || continue
-  [ "${1:-}" != run ] || export "STATIONMASTER_CALLER_$variable=$options"
+  [ "$first" != run ] || export "STATIONMASTER_CALLER_$variable=$options"
   options=$(printf ' %s ' "$options" | LC_ALL=C tr '\t\r\n' '   ' | LC_ALL=C sed -E "s/ (($ignored) )+/ /g; s/^ +//; s/ +\$//")
   case $options in
     '') unset $variable ;;
@@ -42,18 +55,18 @@ for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
   esac
 done
 
-case ${1:-} in
+case $first in
   broker | node) memory="-Xmx512m -XX:MaxDirectMemorySize=256m -XX:+ExitOnOutOfMemoryError" ;;
   # The supervisor stays as long as its cluster; a command ends at once.
   up) memory="-Xms32m -Xmx96m" ;;
   # Its own work must not be what it measures.
   bench) memory="-Xmx1g" ;;
   # Left to itself the heap begins with a share of the machine's memory, and all of its young part becomes resident.
-  '' | --data* | --api* | --autostart) memory="-Xms128m -Xmx512m" ;;
+  '' | --autostart) memory="-Xms128m -Xmx512m" ;;
   *) memory="-Xms12m -Xmx256m" ;;
 esac
 # A node gets G1 from four cores, unless the user's options name a collector. The supervisor's NodeCollector does the same.
-case "${1:-} ${2:-}" in
+case "$first $second" in
   'broker '* | 'node run')
     cores=$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 1)
     # Neither program knows a container's CPU limit.
@@ -68,7 +81,7 @@ case "${1:-} ${2:-}" in
 esac
 # In a container with a memory limit, the heap of a node or gateway is half of that; a gateway keeps at least its 256 MiB.
 # Without a limit, cgroup v1 reports 19 digits.
-if [ "${1:-} ${2:-}" = 'node run' ] || [ "$program" = gateway ]; then
+if [ "$first $second" = 'node run' ] || [ "$program" = gateway ]; then
   for file in /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
     if [ -r $file ] && read -r limit <$file && [ "$limit" != max ] && [ ${#limit} -lt 16 ]; then
       heap=$((limit / 2097152))
@@ -77,7 +90,7 @@ if [ "${1:-} ${2:-}" = 'node run' ] || [ "$program" = gateway ]; then
   done
 fi
 # Without a supervisor, this JVM is the node or the gateway.
-case "${1:-} ${2:-}" in
+case "$first $second" in
   'broker '* | 'node run' | 'gateway run')
     case "${STATIONMASTER_JAVA_OPTIONS:-} " in
       *+UseG1GC* | *+UseParallelGC* | *+UseZGC* | *+UseShenandoahGC*) memory="$memory -XX:-UseSerialGC" ;;
@@ -86,11 +99,11 @@ case "${1:-} ${2:-}" in
     ;;
 esac
 # A temporary cluster ends with the parent, which may die before the JVM can look, and leaves no file when killed.
-case " $* " in
+case " $words " in
   ' run '* | ' up'*' --temporary '*) memory="$memory -XX:-UsePerfData -Dstationmaster.parent.pid=$PPID" ;;
 esac
 # The command of `run` gets the caller's values back.
-if [ "${1:-}" = run ]; then
+if [ "$first" = run ]; then
   export STATIONMASTER_CALLER_LC_ALL="${LC_ALL:-}" STATIONMASTER_CALLER__JAVA_SR_SIGNUM="${_JAVA_SR_SIGNUM:-}"
 fi
 # In a locale without letters beyond ASCII, Java would damage what it is told and could not open some folders.

@@ -1,10 +1,9 @@
 package dev.stationmaster.desktop.cli;
 
-import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.export.BackupFile;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.HttpBackupLink;
-import java.nio.file.Files;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +27,7 @@ final class BackupCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "Backup file to write.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "Backup file to write, or - for standard output.")
     private Path file = Path.of("");
 
     @Option(
@@ -46,33 +45,40 @@ final class BackupCommand implements Callable<Integer> {
     private boolean yes;
 
     @Override
-    public Integer call() {
-        if (!yes && Files.isRegularFile(file)) {
-            throw ClusterException.wrongUsage(file + " already exists. Add --yes to overwrite it");
+    public Integer call() throws IOException, InterruptedException {
+        StandardStream.requireNoTerminal(file);
+        if (!yes) {
+            remote.confirmation().requireOverwrite(file);
         }
         BackupSummary summary;
         try (ApiClient api = remote.connect()) {
-            summary = BackupSummary.of(
+            summary = StandardStream.writing(
                     file,
-                    BackupFile.save(
-                            new HttpBackupLink(api),
-                            stations,
-                            partial,
+                    target -> BackupSummary.of(
                             file,
-                            fraction -> BackupSummary.printProgress("backing up", fraction)),
-                    List.of());
+                            BackupFile.save(
+                                    new HttpBackupLink(api),
+                                    stations,
+                                    partial,
+                                    target,
+                                    fraction -> BackupSummary.printProgress("backing up", fraction)),
+                            List.of()));
         } finally {
             Output.stderr().printProgress("");
         }
         List<String> lines = new ArrayList<>();
         lines.add(String.format(
-                Locale.ROOT, "Backed up %s to %s (%,d bytes).", summary.contents(), file, summary.bytes()));
+                Locale.ROOT,
+                "Backed up %s to %s (%,d bytes).",
+                summary.contents(),
+                StandardStream.outputName(file),
+                summary.bytes()));
         if (!summary.deletedDuringBackup().isEmpty()) {
             lines.add(
                     "Deleted during the backup and not included: " + String.join(", ", summary.deletedDuringBackup()));
         }
         lines.addAll(summary.warnings());
-        remote.report(summary, lines);
+        StandardStream.report(remote, file, summary, lines);
         return 0;
     }
 }

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.StationClient;
+import dev.stationmaster.engine.input.Variables;
 import io.nats.client.Options;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -131,7 +132,12 @@ final class BenchCommand implements Callable<Integer> {
                 .servers(named.split(","))
                 .connectionName("stationmaster bench")
                 .errorListener(new io.nats.client.ErrorListener() {});
-        remote.user().ifPresent(user -> options.userInfo(user, remote.password()));
+        remote.user()
+                .ifPresent(user -> options.userInfo(
+                        user,
+                        remote.password().isEmpty()
+                                ? Variables.get(Passwords.VARIABLE).orElse("")
+                                : remote.password()));
         try {
             return StationClient.plain(options.build());
         } catch (IOException cause) {

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -17,6 +18,12 @@ abstract class CommandGroup implements Runnable {
     }
 
     static String expected(CommandLine command) {
-        return "Expected one of: " + String.join(", ", command.getSubcommands().keySet());
+        if (command.getParent() == null) {
+            return "To list the commands, run: stationmaster help";
+        }
+        return command.getSubcommands().values().stream()
+                .map(CommandLine::getCommandName)
+                .distinct()
+                .collect(Collectors.joining(", ", "Expected one of: ", ""));
     }
 }

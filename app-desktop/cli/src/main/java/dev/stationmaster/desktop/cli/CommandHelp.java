@@ -21,7 +21,7 @@ final class CommandHelp {
     static final List<Map.Entry<Integer, String>> EXIT_CODES = List.of(
             Map.entry(0, "Success."),
             Map.entry(1, "The command failed."),
-            Map.entry(2, "Invalid usage, or a destructive command was run without --yes."),
+            Map.entry(2, "Invalid usage, or a script ran a destructive command without --yes."),
             Map.entry(3, "A port is already in use."),
             Map.entry(4, "The data directory is in use by another process."));
 
@@ -55,6 +55,7 @@ final class CommandHelp {
                 help -> section("Options", options(help, false)) + section("Common options", options(help, true)));
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandHelp::commands);
+        sections.put(UsageMessageSpec.SECTION_KEY_FOOTER, help -> footer(help.commandSpec()));
         program.setHelpSectionMap(sections).setUsageHelpWidth(WIDTH).setUsageHelpLongOptionsMaxWidth(OPTION_WIDTH);
     }
 
@@ -80,7 +81,7 @@ final class CommandHelp {
     }
 
     static String label(OptionSpec option) {
-        String names = String.join(", ", option.names());
+        String names = String.join(", ", Aliases.names(option));
         if (option.arity().max() == 0) {
             return names;
         }
@@ -124,8 +125,35 @@ final class CommandHelp {
     private static String options(Help help, boolean common) {
         List<OptionSpec> options = help.commandSpec().options().stream()
                 .filter(option -> !option.hidden() && isCommon(option) == common)
+                .map(CommandHelp::withShortFlag)
                 .toList();
         return options.isEmpty() ? "" : help.optionListExcludingGroups(options);
+    }
+
+    /// A copy to print, since the parser never sees a short flag.
+    private static OptionSpec withShortFlag(OptionSpec option) {
+        return option.toBuilder()
+                .names(Aliases.names(option).toArray(String[]::new))
+                .description(option.description())
+                .build();
+    }
+
+    private static String footer(CommandSpec command) {
+        if (command.parent() == null) {
+            return section("Conventions", conventions().indent(2).replace("\n", System.lineSeparator()));
+        }
+        List<String> aliases = Aliases.of(command);
+        return aliases.isEmpty() ? "" : String.format("%nAliases: %s%n", String.join(", ", aliases));
+    }
+
+    private static String conventions() {
+        return """
+                'help COMMAND' shows a command's options, and 'version' the release.
+                Common options, such as --json and --cluster, may also precede the command.
+                The usual verbs work for every noun: ls or list, info or show, create or add, rm or delete.
+                - is standard input or output, for a password and for files other than configuration.
+                A terminal is asked before a deletion; a script needs --yes.
+                """;
     }
 
     private static String section(String heading, String body) {

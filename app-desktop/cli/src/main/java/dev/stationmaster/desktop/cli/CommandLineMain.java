@@ -16,6 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExecutionException;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -30,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
         description =
-                "A message broker with durable, replicated stations. Run without arguments to open the console, or with only --data DIR or --api URL to open it on that cluster.",
+                "A message broker with durable, replicated stations. Run without arguments to open the console, or with only --data DIR, --api URL or --cluster NAME to open it on that cluster.",
         subcommands = {
             UpCommand.class,
             DownCommand.class,
@@ -93,7 +94,8 @@ public final class CommandLineMain extends CommandGroup {
     private static final List<String> PLANNED = List.of("scenario");
 
     /// @return the exit code
-    public static int run(String[] words, PrintStream out, PrintStream err) {
+    public static int run(String[] arguments, PrintStream out, PrintStream err) {
+        String[] words = commandFirst(arguments);
         boolean json = wantsJson(words);
         String word = String.join(" ", Arrays.asList(words).subList(0, Math.min(2, words.length)));
         if (PLANNED.stream().anyMatch(planned -> word.equals(planned) || word.startsWith(planned + " "))) {
@@ -119,10 +121,21 @@ public final class CommandLineMain extends CommandGroup {
         line.setOut(new PrintWriter(out, true, out.charset()));
         line.setErr(new PrintWriter(err, true, err.charset()));
 
-        line.setParameterExceptionHandler((cause, arguments) -> wrongUsage(cause, json, out, err));
-        line.setExecutionExceptionHandler((cause, command, result) -> failed(cause, json, out, err));
+        line.setParameterExceptionHandler((cause, _) -> wrongUsage(cause, json, out, err));
+        line.setExecutionExceptionHandler(
+                (cause, _, parsed) -> failed(FailureAdvice.add(cause, parsed), json, out, err));
         line.setExecutionStrategy(CommandLineMain::execute);
-        return line.execute(words);
+        try {
+            return line.execute(
+                    Grammar.resolve(line.getCommandSpec(), List.of(words)).toArray(String[]::new));
+        } catch (ParameterException cause) {
+            return wrongUsage(cause, json, out, err);
+        }
+    }
+
+    /// The same command, beginning with its name even if global options preceded that.
+    public static String[] commandFirst(String[] arguments) {
+        return Grammar.commandFirst(List.of(arguments)).toArray(String[]::new);
     }
 
     private static int execute(ParseResult parsed) {
@@ -130,15 +143,20 @@ public final class CommandLineMain extends CommandGroup {
             if (level.isUsageHelpRequested()) {
                 CommandHelp.install(level.commandSpec().commandLine());
             }
+            if (level.isVersionHelpRequested()) {
+                level.commandSpec().versionProvider(new Version());
+            }
         }
         Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
         if (helpExitCode != null) {
             return helpExitCode;
         }
+        CommandLine command = parsed.asCommandLineList().getLast();
         try {
+            Passwords.readAll(command.getCommandSpec());
             QueueArgument.resolveAll(parsed);
-        } catch (ClusterException | LinkException cause) {
-            throw new ExecutionException(parsed.commandSpec().commandLine(), "Failed to resolve a queue name", cause);
+        } catch (ClusterException | LinkException | InvalidInputException cause) {
+            throw new ExecutionException(command, "Failed to resolve the arguments", cause);
         }
         return new RunLast().execute(parsed);
     }
@@ -163,9 +181,17 @@ public final class CommandLineMain extends CommandGroup {
             return configure(new CommandLine(overview));
         }
         Class<?> command = arguments.length == 0 ? null : subcommand(arguments[0]);
+        if (command == null && arguments.length > 0) {
+            Class<?> singular = subcommand(arguments[0].replaceFirst("s$", ""));
+            command = singular != null && CommandGroup.class.isAssignableFrom(singular) ? singular : null;
+        }
         return command == null
                 ? commandLine()
                 : configure(new CommandLine(CommandSpec.create().name(NAME)).addSubcommand(command));
+    }
+
+    static boolean isCommand(String name) {
+        return subcommand(name) != null;
     }
 
     /// Reading this class's annotation loads every subcommand, so the most frequent ones are found without it.
@@ -269,13 +295,18 @@ public final class CommandLineMain extends CommandGroup {
     }
 
     private static String usageMessage(ParameterException cause) {
-        if (cause instanceof UnmatchedArgumentException unmatched
-                && !unmatched.isUnknownOption()
-                && !unmatched.getUnmatched().isEmpty()) {
-            String argument = unmatched.getUnmatched().getFirst();
-            return cause.getCommandLine().getSubcommands().isEmpty()
-                    ? "Unexpected argument '" + argument + "'"
-                    : "Unknown subcommand '" + argument + "'. " + expected(cause.getCommandLine());
+        CommandSpec command = cause.getCommandLine().getCommandSpec();
+        // A misspelled option also makes a required one missing, which picocli reports first.
+        List<String> unmatched = cause instanceof UnmatchedArgumentException unknown
+                ? unknown.getUnmatched()
+                : cause instanceof MissingParameterException
+                        ? cause.getCommandLine().getUnmatchedArguments()
+                        : List.of();
+        if (!unmatched.isEmpty()) {
+            String argument = unmatched.getFirst();
+            return argument.matches("(?s)--?[A-Za-z].*")
+                    ? Suggestions.unknownOption(command, argument)
+                    : "Unexpected argument '" + argument + "'. Usage: " + CommandHelp.synopsis(command);
         }
         Throwable reason = cause.getCause() instanceof ClusterException known ? known : cause;
         return String.valueOf(reason.getMessage()).replaceFirst("^Error: ", "");
@@ -284,9 +315,10 @@ public final class CommandLineMain extends CommandGroup {
     /// Whether `--json` is among the options, which end at `--`. `up --temporary` implies it, and the output of `run`
     /// is its command's.
     public static boolean wantsJson(String[] arguments) {
-        String command = arguments.length == 0 ? "" : arguments[0];
+        List<String> words = Grammar.commandFirst(List.of(arguments));
+        String command = words.isEmpty() ? "" : words.getFirst();
         return !command.equals("run")
-                && Arrays.stream(arguments)
+                && words.stream()
                         .takeWhile(argument -> !argument.equals("--"))
                         .anyMatch(argument ->
                                 argument.equals("--json") || (command.equals("up") && argument.equals("--temporary")));

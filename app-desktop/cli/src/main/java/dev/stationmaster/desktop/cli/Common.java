@@ -1,7 +1,12 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.DefaultDataDirectory;
+import dev.stationmaster.desktop.preferences.Preferences;
+import dev.stationmaster.desktop.remote.ClusterNames;
+import dev.stationmaster.desktop.remote.KnownCluster;
+import dev.stationmaster.desktop.remote.KnownClusters;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.UserPaths;
 import java.nio.file.Path;
@@ -21,6 +26,14 @@ final class Common {
             paramLabel = "DIR",
             description = "Data directory of the local cluster (default: STATIONMASTER_DATA, or a per-user directory).")
     private @Nullable Path data;
+
+    @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            description = "A cluster that is saved in the console: its host, user@host:port or directory name.")
+    private @Nullable String clusterName;
+
+    private @Nullable KnownCluster saved;
 
     @Option(names = "--json", description = "Print results and errors as JSON.")
     private boolean json;
@@ -48,7 +61,29 @@ final class Common {
         return Optional.of(common);
     }
 
+    /// The cluster of `--cluster`.
+    Optional<KnownCluster> saved() {
+        String name = clusterName;
+        if (name != null && saved == null) {
+            if (data != null) {
+                throw ClusterException.wrongUsage("--cluster and --data cannot be combined");
+            }
+            KnownClusters known = new KnownClusters(
+                    Preferences.read(Preferences.usualFile()),
+                    DefaultDataDirectory.current().data().root());
+            saved = TypedValues.parse("--cluster", () -> ClusterNames.find(known, name));
+        }
+        return Optional.ofNullable(saved);
+    }
+
     DataDirectory data() {
+        if (saved().orElse(null) instanceof KnownCluster.Local local) {
+            return new DataDirectory(local.data());
+        }
+        if (clusterName != null) {
+            throw ClusterException.wrongUsage(
+                    "Cluster " + clusterName + " is a remote one, and this command acts on this machine only");
+        }
         if (data != null) {
             return new DataDirectory(data);
         }
@@ -61,6 +96,10 @@ final class Common {
 
     boolean json() {
         return json;
+    }
+
+    Confirmation confirmation() {
+        return Confirmation.of(json);
     }
 
     /// Prints a command's result: `value` with `--json`, otherwise `lines`.
@@ -82,6 +121,9 @@ final class Common {
         List<String> all = new ArrayList<>(arguments);
         if (data != null) {
             all.addAll(List.of("--data", data.toString()));
+        }
+        if (clusterName != null) {
+            all.addAll(List.of("--cluster", clusterName));
         }
         return ShellCommand.of(all);
     }

@@ -1,6 +1,5 @@
 package dev.stationmaster.desktop.cli;
 
-import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.api.ConnectionEndpoints;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
@@ -117,8 +116,11 @@ final class ConnectionCommand extends CommandGroup {
             ConnectionsView.Row row = api.send(ConnectionEndpoints.GET.call(node, id));
             String client = row.address() + " of user '" + row.user() + "'";
             if (!yes) {
-                throw ClusterException.wrongUsage(
-                        "Connection " + id + " on node " + node + " is " + client + ". Add --yes to disconnect it");
+                remote.confirmation()
+                        .require(
+                                "Connection " + id + " on node " + node + " is " + client + ".",
+                                "Add --yes to disconnect it",
+                                "Disconnect it?");
             }
             remote.report(
                     api.send(ConnectionEndpoints.DISCONNECT.call().body(DisconnectRequest.of(row))),

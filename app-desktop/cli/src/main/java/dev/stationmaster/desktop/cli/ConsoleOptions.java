@@ -2,14 +2,16 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.remote.ConsoleRequest;
+import dev.stationmaster.engine.input.InvalidInputException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// The options of `stationmaster --data DIR` and `stationmaster --api URL`, which open the console.
+/// The options of `stationmaster --data DIR`, `--api URL` and `--cluster NAME`, which open the console.
 @Command(name = "stationmaster")
 public final class ConsoleOptions {
     /// The only argument of a start at login: starts the local cluster, and leaves the window closed.
@@ -24,7 +26,11 @@ public final class ConsoleOptions {
     private ConsoleOptions() {}
 
     public static boolean opensConsole(String[] arguments) {
-        return arguments.length == 0 || arguments[0].matches("--(data|api)(=.*)?|" + AUTOSTART + "|" + QUIT);
+        if (arguments.length == 0 || List.of(AUTOSTART, QUIT).contains(arguments[0])) {
+            return true;
+        }
+        return Grammar.globalsAtStart(List.of(arguments)) == arguments.length
+                && Stream.of(arguments).anyMatch(argument -> argument.matches("--(data|api|cluster)(=.*)?"));
     }
 
     public static boolean isAutostart(List<String> arguments) {
@@ -48,14 +54,15 @@ public final class ConsoleOptions {
         ConsoleOptions options = new ConsoleOptions();
         CommandLine.ParseResult result;
         try {
-            result = new CommandLine(options)
-                    .setExpandAtFiles(false)
-                    .registerConverter(Path.class, new PathWord())
-                    .parseArgs(arguments.toArray(String[]::new));
+            CommandLine line =
+                    new CommandLine(options).setExpandAtFiles(false).registerConverter(Path.class, new PathWord());
+            result = line.parseArgs(
+                    Grammar.resolveOptions(line.getCommandSpec(), arguments).toArray(String[]::new));
+            Passwords.readAll(line.getCommandSpec());
         } catch (CommandLine.UnmatchedArgumentException unmatched) {
-            throw ClusterException.wrongUsage("Unexpected argument '"
-                    + unmatched.getUnmatched().getFirst() + "'. To run a subcommand, put it before the options");
-        } catch (CommandLine.ParameterException invalid) {
+            throw ClusterException.wrongUsage(
+                    "Unexpected argument '" + unmatched.getUnmatched().getFirst() + "'");
+        } catch (CommandLine.ParameterException | InvalidInputException invalid) {
             throw ClusterException.wrongUsage(String.valueOf(invalid.getMessage()));
         }
         if (result.hasMatchedOption("--data") && result.matchedOptions().size() > 1) {

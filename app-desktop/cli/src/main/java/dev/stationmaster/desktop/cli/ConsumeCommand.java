@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "consume",
         mixinStandardHelpOptions = true,
-        description = "Consume and acknowledge messages as a member of a consumer group, one per line.")
+        description = "Consume and acknowledge messages as a member of a consumer group, one per line. The group is"
+                + " created if needed; 'tail' and 'peek' read without one.")
 final class ConsumeCommand implements Callable<Integer> {
     private static final String MEMBER = "stationmaster-cli";
     private static final int BATCH_MAX = 256;
@@ -51,7 +52,10 @@ final class ConsumeCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(paramLabel = "STATION", converter = QueueArgument.class, description = "Station name.")
+    @Parameters(
+            paramLabel = "STATION",
+            converter = QueueArgument.class,
+            description = "Station name. The station is created if it does not exist.")
     private String station = "";
 
     @Option(
@@ -106,16 +110,21 @@ final class ConsumeCommand implements Callable<Integer> {
             Optional<NewGroupEffect> effect = NewGroupEffect.of(client.connection(), station, group);
             long skipped = fromNewest ? effect.map(NewGroupEffect::unclaimed).orElse(0L) : 0;
             if (skipped > 0 && !yes) {
-                throw ClusterException.wrongUsage("Station " + StationName.queueLabel(station)
-                        + " is ack-based and has no other group, so --new permanently deletes its "
-                        + TypedValues.formatCount(skipped, "stored message") + ". Add --yes to confirm");
+                remote.confirmation()
+                        .require("Station " + StationName.queueLabel(station)
+                                + " is ack-based and has no other group, so --new permanently deletes its "
+                                + TypedValues.formatCount(skipped, "stored message") + ".");
             }
             if (effect.isPresent() && !isGiven("--group") && isQueue()) {
                 takeCopies(client.connection());
                 return 0;
             }
+            boolean isNew = StationLookup.isMissing(remote, client.connection(), station);
             List<Integer> partitions =
                     client.createMember(station, MEMBER, group, fromNewest, StationClient.Redelivery.after(ACK_WAIT));
+            if (isNew) {
+                StationLookup.reportCreated(remote, station);
+            }
             if (effect.isPresent()) {
                 warnOfNewGroup();
             }
@@ -221,6 +230,9 @@ final class ConsumeCommand implements Callable<Integer> {
                     "SM-BROKER",
                     "Failed to consume from " + StationName.queueLabel(station) + ": "
                             + failures.firstEntry().getValue().text());
+        }
+        if (taken == 0 && out.isTerminal()) {
+            Output.stderr().println("No message arrived for group " + group + ".");
         }
     }
 

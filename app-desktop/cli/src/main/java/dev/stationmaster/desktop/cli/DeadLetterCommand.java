@@ -4,9 +4,11 @@ import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.ResendText;
 import dev.stationmaster.desktop.i18n.StationName;
+import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.gateway.api.DeadLetterEndpoints;
+import dev.stationmaster.gateway.api.GroupEndpoints;
 import dev.stationmaster.gateway.api.JobEndpoints;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.JobOutcomesView;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -79,15 +82,31 @@ final class DeadLetterCommand extends CommandGroup {
             return new LetterSelection(ids == null || ids.isEmpty() ? null : ids, station, group, cause, text);
         }
 
+        /// Fails for a misspelled station or group. Dead letters can outlive both, so those are looked for first.
+        void requireNames(ApiClient api) {
+            LetterSelection byName = new LetterSelection(null, station, group, null, null);
+            if (station == null
+                    || !api.deadLetters(byName, "", 1, 0).deadLetters().isEmpty()) {
+                return;
+            }
+            StationLookup.requireExists(api, station);
+            if (group != null && !group.isEmpty()) {
+                StationLookup.require(api, GroupEndpoints.GET.call(station, group), "SM-GROUP-UNKNOWN");
+            }
+        }
+
         /// @throws ClusterException when nothing says which
-        LetterSelection named(@Nullable List<Long> ids, Limit limit) {
+        void validate(@Nullable List<Long> ids, Limit limit) {
             if ((ids == null || ids.isEmpty()) == (station == null)) {
                 throw ClusterException.wrongUsage("Specify either dead letter IDs or --station");
             }
             if (limit.maxId != null && station == null) {
                 throw ClusterException.wrongUsage("--max-id requires --station");
             }
-            return selection(ids).toBuilder().maxId(limit.maxId).build();
+        }
+
+        LetterSelection named(LetterIds ids, Limit limit) {
+            return selection(ids.known()).toBuilder().maxId(limit.maxId).build();
         }
     }
 
@@ -113,6 +132,7 @@ final class DeadLetterCommand extends CommandGroup {
                     int limit) {
         TypedValues.requireRange("--limit", limit, 1, 1_000);
         try (ApiClient api = remote.connect()) {
+            which.requireNames(api);
             QueueArgument.loadLabels(api, remote);
             DeadLettersView view = api.deadLetters(
                     which.selection(null), "", causes ? 1 : limit, remote.json() ? DeadLettersView.CAUSE_IDS_MAX : 0);
@@ -156,6 +176,7 @@ final class DeadLetterCommand extends CommandGroup {
             description = "Write dead letters to standard output as JSON Lines, oldest first.")
     int export(@Mixin Remote remote, @Mixin Which which) {
         try (ApiClient api = remote.connect()) {
+            which.requireNames(api);
             printQueued(api, which);
             LetterSelection selection = which.selection(null);
             List<Long> ids = new ArrayList<>();
@@ -224,13 +245,16 @@ final class DeadLetterCommand extends CommandGroup {
         if (keyFrom != null && toStation == null) {
             throw ClusterException.wrongUsage("--key-from requires --to-station");
         }
-        JobRequest request = JobRequest.resend(which.named(ids, limit), toStation, rate, dryRun)
-                .edited(edits == null ? List.of() : edits)
-                .withKeyFrom(keyFrom)
-                .toBuilder()
-                .skipResent(skipResent)
-                .build();
+        which.validate(ids, limit);
         try (ApiClient api = remote.connect()) {
+            which.requireNames(api);
+            LetterIds checked = LetterIds.check(api, ids);
+            JobRequest request = JobRequest.resend(which.named(checked, limit), toStation, rate, dryRun)
+                    .edited(edits == null ? List.of() : edits)
+                    .withKeyFrom(keyFrom)
+                    .toBuilder()
+                    .skipResent(skipResent)
+                    .build();
             JsonNode planned = plan(api, request);
             printQueued(api, which);
             JobView plan = CommandLineMain.JSON.treeToValue(planned, JobView.class);
@@ -250,14 +274,14 @@ final class DeadLetterCommand extends CommandGroup {
                 lines.addAll(duplicates);
                 lines.addAll(PlacementWords.describe(plan));
                 remote.report(planned, lines);
-                return 0;
+                return checked.exitCode(0);
             }
             duplicates.forEach(Output.stderr()::printNotice);
             if (toStation != null) {
                 PlacementWords.warnings(plan).forEach(Output.stderr()::printNotice);
             }
             JobView job = api.send(JobEndpoints.START.call().body(request));
-            return follow(api, job.id(), remote);
+            return checked.exitCode(follow(api, job.id(), remote));
         }
     }
 
@@ -324,8 +348,33 @@ final class DeadLetterCommand extends CommandGroup {
             } else {
                 preview.samples().forEach(sample -> print(sample, edits, Output.stdout()));
             }
-            return preview.samples().stream().allMatch(sample -> sample.after() != null) ? 0 : 1;
+            boolean applies = preview.samples().stream().allMatch(sample -> sample.after() != null);
+            return applies && !reportIdle(preview, edits) ? 0 : 1;
         }
+    }
+
+    /// Names the edits that change no sample. As in a resend, setting a value that is there already is no mistake
+    /// while another edit has an effect.
+    ///
+    /// @return whether there is a mistake
+    private static boolean reportIdle(MendPreview preview, List<String> edits) {
+        List<String> idle = IntStream.range(0, edits.size())
+                .filter(index -> preview.samples().stream()
+                        .allMatch(sample -> sample.idle().contains(index)))
+                .mapToObj(edits::get)
+                .toList();
+        List<String> mistakes = idle.stream()
+                .filter(edit -> idle.size() == edits.size() || !setsValue(PayloadEdit.parse(edit)))
+                .toList();
+        mistakes.forEach(edit -> Output.stderr()
+                .printNotice("The edit '" + edit + "' changes nothing. Check the spelling of its field"));
+        return !mistakes.isEmpty();
+    }
+
+    private static boolean setsValue(PayloadEdit edit) {
+        return edit instanceof PayloadEdit.SetField
+                || (edit instanceof PayloadEdit.EditHeader header
+                        && header.edit().json() != null);
     }
 
     private static void print(LetterComparison compared, Output out) {
@@ -426,19 +475,23 @@ final class DeadLetterCommand extends CommandGroup {
             @Option(names = "--yes", description = "Confirm dropping the dead letters.") boolean yes,
             @Option(names = "--dry-run", description = "Show how many would be dropped, without dropping them.")
                     boolean dryRun) {
-        LetterSelection selection = which.named(ids, limit);
+        which.validate(ids, limit);
         if (!yes && !dryRun) {
             String meant = ids == null || ids.isEmpty() ? "the selected dead letters" : count(ids.size());
-            throw ClusterException.wrongUsage("Add --yes to drop " + meant + ", or --dry-run to count them");
-        }
-        if (dryRun && ids != null && !ids.isEmpty()) {
-            remote.report(
-                    Map.of("ids", ids),
-                    "Would drop dead letters "
-                            + ids.stream().map(String::valueOf).collect(Collectors.joining(" ")) + ".");
-            return 0;
+            remote.confirmation()
+                    .require("", "Add --yes to drop " + meant + ", or --dry-run to count them", "Drop " + meant + "?");
         }
         try (ApiClient api = remote.connect()) {
+            which.requireNames(api);
+            LetterIds checked = LetterIds.check(api, ids);
+            if (dryRun && !checked.known().isEmpty()) {
+                remote.report(
+                        Map.of("ids", checked.known()),
+                        "Would drop dead letters "
+                                + checked.known().stream().map(String::valueOf).collect(Collectors.joining(" ")) + ".");
+                return checked.exitCode(0);
+            }
+            LetterSelection selection = which.named(checked, limit);
             printQueued(api, which);
             if (dryRun || limit.maxId != null) {
                 long total = plan(api, JobRequest.resend(selection, JobRequest.HOME, null, true))
@@ -465,8 +518,8 @@ final class DeadLetterCommand extends CommandGroup {
                                             + " that another group also failed. Without --group, they are dropped for all groups.");
                 }
             }
+            return checked.exitCode(0);
         }
-        return 0;
     }
 
     @Command(
@@ -560,8 +613,8 @@ final class DeadLetterCommand extends CommandGroup {
                 .forEach(delivery -> field(
                         out,
                         "Delivered",
-                        TypedValues.formatTime(delivery.atMillis()) + " to " + GroupLabel.of(delivery.group()) + " "
-                                + delivery.client() + ": " + delivery.outcome()));
+                        TypedValues.formatTime(delivery.atMillis()) + " to " + GroupLabel.of(delivery.group())
+                                + client(delivery.client()) + ": " + outcome(delivery.outcome())));
         attempts.forEach(attempt ->
                 field(out, "Attempt", TypedValues.formatTime(attempt.atMillis()) + " " + ResendText.attempt(attempt)));
         for (AmqpProperties.Row row : MessagesView.headerRows(whole.headers(), letter.amqp())) {
@@ -576,6 +629,17 @@ final class DeadLetterCommand extends CommandGroup {
         }
         out.println();
         out.printDocument(PayloadFields.readable(letter.payload(), fields));
+    }
+
+    /// An SDK names its connection `UUID::USER`.
+    private static String client(String name) {
+        return name.isEmpty() ? "" : " (" + name.replaceFirst("^[0-9a-f-]{36}::", "user ") + ")";
+    }
+
+    private static String outcome(String word) {
+        return List.of("expired", "refused", "given up").contains(word)
+                ? Texts.t("dead.outcome." + word.replace(' ', '_'))
+                : word;
     }
 
     private static String partition(DeadLettersView.DeadLetter letter, String unknown) {

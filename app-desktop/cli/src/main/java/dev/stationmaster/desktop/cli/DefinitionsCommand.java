@@ -59,7 +59,8 @@ final class DefinitionsCommand extends CommandGroup {
                             + " A retention that deletes stored messages needs --yes.")
     int apply(
             @Mixin Remote remote,
-            @Parameters(index = "0", paramLabel = "FILE", description = "Definitions file.") Path file,
+            @Parameters(index = "0", paramLabel = "FILE", description = "Definitions file, or - for standard input.")
+                    Path file,
             @Option(names = "--dry-run", description = "Validate the file and list the changes; change nothing.")
                     boolean dryRun,
             @Option(names = "--yes", description = "Confirm changes that delete messages.") boolean yes,
@@ -79,7 +80,7 @@ final class DefinitionsCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             DefinitionsRequest.Changes preview = send(api, request.dryRun(true).build());
             if (!dryRun && !yes) {
-                requireNoLoss(preview);
+                requireNoLoss(preview, remote.confirmation());
             }
             DefinitionsRequest.Changes result = dryRun
                     ? preview
@@ -170,11 +171,12 @@ final class DefinitionsCommand extends CommandGroup {
         return lines;
     }
 
-    static void requireNoLoss(DefinitionsRequest.Changes preview) {
+    static void requireNoLoss(DefinitionsRequest.Changes preview, Confirmation confirmation) {
         List<String> losses = losses(preview);
         if (!losses.isEmpty()) {
-            throw ClusterException.wrongUsage("These definitions change a retention. " + String.join(" ", losses)
-                    + " No changes were made. Add --yes to confirm");
+            confirmation.require(
+                    "These definitions change a retention. " + String.join(" ", losses),
+                    "No changes were made. Add --yes to confirm");
         }
     }
 

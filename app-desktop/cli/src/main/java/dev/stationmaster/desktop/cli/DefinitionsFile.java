@@ -1,8 +1,9 @@
 package dev.stationmaster.desktop.cli;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.engine.input.InvalidInputException;
-import dev.stationmaster.engine.input.TextFiles;
 import dev.stationmaster.gateway.contract.ClusterDefinitions;
 import dev.stationmaster.gateway.contract.DefinitionsRequest;
 import dev.stationmaster.gateway.contract.RabbitMqFormat;
@@ -38,8 +39,13 @@ final class DefinitionsFile {
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+            .addMixIn(ClusterDefinitions.StationDefinition.class, WithRetentionOption.class)
             .changeDefaultPropertyInclusion(inclusion -> inclusion.withValueInclusion(JsonInclude.Include.NON_NULL))
             .build();
+
+    /// See [#withRetentions].
+    @JsonIgnoreProperties("retention")
+    private interface WithRetentionOption {}
 
     private DefinitionsFile() {}
 
@@ -51,13 +57,16 @@ final class DefinitionsFile {
     /// Starts a request with the file's definitions, which may be an export of RabbitMQ.
     ///
     /// @throws InvalidInputException naming the line and the field
-    static DefinitionsRequest.Builder read(Path file) {
-        String text = TextFiles.read(file, BYTES_MAX);
+    static DefinitionsRequest.Builder read(Path source) {
+        String text = StandardStream.readText(source, BYTES_MAX);
+        Path file = StandardStream.isDash(source) ? Path.of(StandardStream.INPUT) : source;
         JsonNode tree = parse(file, text);
         return RabbitMqFormat.matches(tree)
                 ? DefinitionsRequest.builder()
                         .rabbitmq(MAPPER.treeToValue(tree, new TypeReference<Map<String, Object>>() {}))
-                : DefinitionsRequest.builder().definitions(bind(file, text).withRequiredVersion());
+                : DefinitionsRequest.builder()
+                        .definitions(
+                                withRetentions(file, tree, bind(file, text)).withRequiredVersion());
     }
 
     private static JsonNode parse(Path file, String text) {
@@ -88,6 +97,29 @@ final class DefinitionsFile {
                     : "";
             throw new InvalidInputException(file + ": invalid value for " + field(e) + line(e) + expected, e);
         }
+    }
+
+    /// A station may have `"retention": "age=7d"`, as on the command line, in place of a type and a value.
+    private static ClusterDefinitions withRetentions(Path file, JsonNode tree, ClusterDefinitions bound) {
+        boolean isChanged = false;
+        for (JsonNode station : tree.path("stations")) {
+            if (!station.hasNonNull("retention")) {
+                continue;
+            }
+            String place = file + ": station " + station.path("name").asString("");
+            if (station.hasNonNull("retentionType") || station.hasNonNull("retentionValue")) {
+                throw new InvalidInputException(place + " has retention as well as retentionType or retentionValue");
+            }
+            JsonNode given = station.path("retention");
+            try {
+                Retention retention = Retention.parse(given.isString() ? given.asString() : given.toString());
+                station.asObject().put("retentionType", retention.type()).put("retentionValue", retention.value());
+            } catch (ClusterException e) {
+                throw new InvalidInputException(place + ": " + e.text().replace("--retention", "retention"), e);
+            }
+            isChanged = true;
+        }
+        return isChanged ? MAPPER.treeToValue(tree, ClusterDefinitions.class) : bound;
     }
 
     private static String describe(Class<?> type) {

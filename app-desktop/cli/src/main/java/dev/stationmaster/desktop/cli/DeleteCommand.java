@@ -1,8 +1,8 @@
 package dev.stationmaster.desktop.cli;
 
-import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.gateway.api.MessageEndpoints;
 import dev.stationmaster.gateway.contract.DeleteMessages;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import java.util.List;
@@ -44,20 +44,30 @@ final class DeleteCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!yes && !dryRun) {
-            throw ClusterException.wrongUsage("Deleting " + TypedValues.formatCount(messages.size(), "message")
-                    + " from station " + StationName.queueLabel(station)
-                    + " cannot be undone. Add --yes to confirm, or --dry-run to preview");
-        }
-        if (dryRun) {
-            remote.report(
-                    new DeleteMessages(messages),
-                    "Would delete " + named(messages) + " from station " + StationName.queueLabel(station) + ".");
-            return 0;
+            remote.confirmation()
+                    .require(
+                            "Deleting " + TypedValues.formatCount(messages.size(), "message")
+                                    + " from station " + StationName.queueLabel(station)
+                                    + " cannot be undone.",
+                            Confirmation.OR_PREVIEW);
         }
         try (ApiClient api = remote.connect()) {
+            if (dryRun) {
+                StationLookup.requireExists(api, station);
+                for (MessagePlace message : messages) {
+                    StationLookup.require(
+                            api,
+                            MessageEndpoints.GET.call(station, message.partition(), message.sequence()),
+                            "SM-MESSAGE-UNKNOWN");
+                }
+                remote.report(
+                        new DeleteMessages(messages),
+                        "Would delete " + named(messages) + " from station " + StationName.queueLabel(station) + ".");
+                return 0;
+            }
             DeleteMessages.Done done = api.deleteMessages(station, messages);
             remote.report(done, text(done));
-            return done.left().isEmpty() ? 0 : 1;
+            return done.left().isEmpty() && done.gone().isEmpty() ? 0 : 1;
         }
     }
 

@@ -31,34 +31,44 @@ final class DiagnosticsCommand implements Callable<Integer> {
     @Option(
             names = "--to",
             paramLabel = "FILE",
-            description = "File to create (default: stationmaster-diagnostics-TIME.zip).")
+            description = "File to create, or - for standard output (default: stationmaster-diagnostics-TIME.zip).")
     private @Nullable Path to;
 
     @Option(names = "--dry-run", description = "List the contents without saving.")
     private boolean dryRun;
 
     @Override
-    public Integer call() throws IOException {
-        Path file = (to == null ? Path.of(DiagnosticsBundle.fileName(Instant.now())) : to).toAbsolutePath();
-        if (!dryRun && Files.exists(file)) {
+    public Integer call() throws IOException, InterruptedException {
+        Path given = to == null ? Path.of(DiagnosticsBundle.fileName(Instant.now())) : to;
+        boolean isPiped = StandardStream.isDash(given);
+        Path file = isPiped ? given : given.toAbsolutePath();
+        StandardStream.requireNoTerminal(file);
+        Output out = isPiped ? Output.stderr() : Output.stdout();
+        if (!dryRun && !isPiped && Files.exists(file)) {
             throw ClusterException.failed("SM-FAILED", file + " already exists; choose another file with --to");
         }
         try (Troubleshooter cluster = Troubleshooter.of(remote)) {
             DiagnosticsBundle bundle = cluster.link().diagnostics();
             if (!remote.json()) {
                 bundle.entries()
-                        .forEach(entry -> Output.stdout()
-                                .printf(
-                                        "%-22s %8s  %s%n",
-                                        entry.name(), Figures.bytes(entry.bytes()), entry.description()));
-                Output.stdout().println(t("diagnostics.privacy"));
+                        .forEach(entry -> out.printf(
+                                "%-22s %8s  %s%n", entry.name(), Figures.bytes(entry.bytes()), entry.description()));
+                out.println(t("diagnostics.privacy"));
             }
             if (!dryRun) {
-                bundle.save(file);
+                StandardStream.writing(file, target -> {
+                    bundle.save(target);
+                    return target;
+                });
             }
-            remote.report(
+            StandardStream.report(
+                    remote,
+                    file,
                     new Report(file.toString(), !dryRun, bundle.entries()),
-                    dryRun ? "Nothing was saved." : "Saved " + file + ".");
+                    List.of(
+                            dryRun
+                                    ? "Nothing was saved."
+                                    : isPiped ? "Wrote the bundle to standard output." : "Saved " + file + "."));
         }
         return 0;
     }

@@ -7,7 +7,6 @@ import dev.stationmaster.desktop.traffic.TypedHeaders;
 import dev.stationmaster.engine.contract.ExchangeGraph;
 import dev.stationmaster.engine.contract.ExchangeMessage;
 import dev.stationmaster.engine.contract.ExchangeRoute;
-import dev.stationmaster.engine.input.TextFiles;
 import dev.stationmaster.gateway.api.ExchangeEndpoints;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -137,7 +136,11 @@ final class ExchangeCommand extends CommandGroup {
                             description = "Payload to send. Put -- before a payload that starts with a dash.")
                     @Nullable
                     String text,
-            @Option(names = "--file", paramLabel = "FILE", description = "Send this file, byte for byte.") @Nullable
+            @Option(
+                            names = "--file",
+                            paramLabel = "FILE",
+                            description = "Send this file, or standard input for -, byte for byte.")
+                    @Nullable
                     Path file,
             @Option(
                             names = "--property",
@@ -164,7 +167,7 @@ final class ExchangeCommand extends CommandGroup {
             return text.getBytes(StandardCharsets.UTF_8);
         }
         if (text == null && file != null) {
-            return TextFiles.readBytes(file, FILE_BYTES_MAX);
+            return StandardStream.readBytes(file, FILE_BYTES_MAX);
         }
         throw ClusterException.wrongUsage("Exactly one of MESSAGE and --file is required");
     }

@@ -8,7 +8,7 @@ import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.ExportSpan;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.StationsView;
-import java.nio.file.Files;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +46,7 @@ final class ExportCommand implements Callable<Integer> {
             names = "--to",
             paramLabel = "FILE",
             required = true,
-            description = "Output file, or directory for the raw format.")
+            description = "Output file, - for standard output, or a directory for the raw format.")
     private Path to = Path.of("");
 
     @Option(
@@ -89,23 +89,39 @@ final class ExportCommand implements Callable<Integer> {
     private boolean yes;
 
     @Override
-    public Integer call() throws InterruptedException {
-        if (!yes && Files.isRegularFile(to)) {
-            throw ClusterException.wrongUsage(to + " already exists. Add --yes to overwrite it");
+    public Integer call() throws IOException, InterruptedException {
+        ExportFormat chosen = format == null ? ExportFormat.of(to) : format;
+        if (chosen == ExportFormat.RAW && StandardStream.isDash(to)) {
+            throw ClusterException.wrongUsage("--format raw writes a directory, so --to cannot be -");
+        }
+        if (!yes) {
+            remote.confirmation().requireOverwrite(to);
         }
         List<ExportSpan> spans = spans();
         try (ApiClient api = remote.connect()) {
             StationExport export = new StationExport(span -> api.send(span.call()), ExportCommand::tell);
-            StationExport.Done done = export.run(spans, format == null ? ExportFormat.of(to) : format, to);
-            Output.stderr().printProgress("");
-            remote.report(
+            StationExport.Done done = StandardStream.writing(to, file -> {
+                StationExport.Done written = export.run(spans, chosen, file);
+                Output.stderr().printProgress("");
+                return written;
+            });
+            StandardStream.report(
+                    remote,
+                    to,
                     new Exported(done.messages(), to.toString(), done.damaged()),
-                    "Exported " + TypedValues.formatCount(done.messages(), "message") + " from station "
-                            + StationName.queueLabel(station) + " to " + to + ".");
+                    List.of("Exported " + TypedValues.formatCount(done.messages(), "message") + " from station "
+                            + StationName.queueLabel(station) + " to " + StandardStream.outputName(to) + "."));
             if (!done.damaged().isEmpty()) {
                 Output.stderr()
                         .printNotice("These messages are damaged on disk and were not exported: "
                                 + DeleteCommand.named(done.damaged()));
+                return 1;
+            }
+            long absent = only == null || filter != null
+                    ? 0
+                    : only.stream().distinct().count() - done.messages();
+            if (absent > 0) {
+                Output.stderr().printNotice("Not found: " + TypedValues.formatCount(absent, "message") + " of --only");
                 return 1;
             }
             return 0;

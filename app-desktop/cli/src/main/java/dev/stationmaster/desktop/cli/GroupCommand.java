@@ -17,7 +17,6 @@ import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.endpoint.ApiCall;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
-import java.io.Console;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +29,10 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /// Consumer groups: how far behind they are, and what can be done about it.
-@Command(name = "group", mixinStandardHelpOptions = true, description = "Manage consumer groups.")
+@Command(
+        name = "group",
+        mixinStandardHelpOptions = true,
+        description = "Show the lag of consumer groups; pause, reset, edit or delete them.")
 final class GroupCommand extends CommandGroup {
 
     /// Which group of which station.
@@ -43,16 +45,24 @@ final class GroupCommand extends CommandGroup {
                 names = "--station",
                 paramLabel = "NAME",
                 converter = QueueArgument.class,
-                required = true,
-                description = "Station that the group consumes.")
-        @SuppressWarnings("NullAway.Init") // picocli sets it
-        private String station;
+                description = "Station that the group consumes. Needed only if the name is not unique.")
+        private String station = "";
+
+        /// Completes the two names; see [GroupArgument#locate].
+        void locate(Remote remote) {
+            GroupReset.Name found = GroupArgument.locate(remote, group, station);
+            group = found.group();
+            station = found.station();
+        }
 
         <B, R> ApiCall<B, R> call(ApiEndpoint<B, R> endpoint) {
             return endpoint.call(station, group);
         }
 
         String describe() {
+            if (GroupLabel.isOfQueue(station, group)) {
+                return "the group of AMQP queue " + StationName.queueLabel(station);
+            }
             return "group " + GroupLabel.of(group) + " on station " + StationName.queueLabel(station);
         }
     }
@@ -77,29 +87,21 @@ final class GroupCommand extends CommandGroup {
                 description = "Reset to a time such as 15m, 2026-12-24 or 2026-12-24T18:00:00Z.")
         private @Nullable String time;
 
-        GroupReset of(String station, List<String> groups, @Nullable Integer partition, boolean dryRun) {
+        GroupReset of(List<GroupReset.Name> groups, @Nullable Integer partition, boolean dryRun) {
             Long at = sequence != null
                     ? sequence
                     : back != null ? back : time != null ? (Long) TypedValues.epochMillis("--time", time) : null;
             String to = start
                     ? "start"
                     : newest ? "newest" : sequence != null ? "sequence" : back != null ? "back" : "time";
-            return new GroupReset(
-                    groups.stream()
-                            .distinct()
-                            .map(group -> new GroupReset.Name(station, group))
-                            .toList(),
-                    to,
-                    at,
-                    partition,
-                    dryRun);
+            return new GroupReset(groups, to, at, partition, dryRun);
         }
     }
 
     @Command(
             name = "ls",
             mixinStandardHelpOptions = true,
-            description = "List consumer groups, starting with those that have problems.")
+            description = "List consumer groups with their lag, those with problems first.")
     int list(
             @Mixin Remote remote,
             @Option(
@@ -110,6 +112,7 @@ final class GroupCommand extends CommandGroup {
                     @Nullable
                     String station) {
         try (ApiClient api = remote.connect()) {
+            StationLookup.requireExists(api, station);
             QueueArgument.loadLabels(api, remote);
             JsonNode groups = api.json(GroupEndpoints.LIST
                     .call()
@@ -128,8 +131,9 @@ final class GroupCommand extends CommandGroup {
     @Command(
             name = "info",
             mixinStandardHelpOptions = true,
-            description = "Show the settings, partitions and members of a consumer group.")
+            description = "Explain a group's lag, and show its settings, partitions and members.")
     int info(@Mixin Remote remote, @Mixin Which which) {
+        which.locate(remote);
         try (ApiClient api = remote.connect()) {
             QueueArgument.loadLabels(api, remote);
             JsonNode group = api.json(which.call(GroupEndpoints.GET));
@@ -157,14 +161,14 @@ final class GroupCommand extends CommandGroup {
                             converter = GroupArgument.class,
                             arity = "1..*",
                             description = "Consumer group name.")
-                    List<String> groups,
+                    List<String> names,
             @Option(
                             names = "--station",
                             paramLabel = "NAME",
                             converter = QueueArgument.class,
-                            required = true,
-                            description = "Station that the groups consume.")
-                    String station,
+                            defaultValue = "",
+                            description = "Station that the groups consume. Needed only if a name is not unique.")
+                    String givenStation,
             @ArgGroup(multiplicity = "1") Target target,
             @Option(names = "--partition", paramLabel = "N", description = "Reset only this partition (default: all).")
                     @Nullable
@@ -172,13 +176,14 @@ final class GroupCommand extends CommandGroup {
             @Option(names = "--dry-run", description = "Show the effect, without resetting.") boolean dryRun,
             @Option(names = "--yes", description = "On a terminal, do not ask before a reset that deletes messages.")
                     boolean yes) {
-        GroupReset reset = target.of(station, groups, partition, dryRun);
+        List<GroupReset.Name> groups = names.stream()
+                .map(name -> GroupArgument.locate(remote, name, givenStation))
+                .distinct()
+                .toList();
+        GroupReset reset = target.of(groups, partition, dryRun);
         try (ApiClient api = remote.connect()) {
-            Console terminal = dryRun || yes || remote.json() ? null : System.console();
-            if (terminal != null && terminal.isTerminal()) {
-                confirm(
-                        terminal,
-                        api.send(GroupEndpoints.RESET.call().body(target.of(station, groups, partition, true))));
+            if (!dryRun && !yes && remote.confirmation().canAsk()) {
+                confirm(remote, api.send(GroupEndpoints.RESET.call().body(target.of(groups, partition, true))));
             }
             JsonNode reply = api.json(GroupEndpoints.RESET.call().body(reset));
             if (remote.json()) {
@@ -198,14 +203,9 @@ final class GroupCommand extends CommandGroup {
         return 0;
     }
 
-    private static void confirm(Console terminal, GroupReset.Done preview) {
-        if (preview.losses().stream().allMatch(loss -> loss.deleted() == 0)) {
-            return;
-        }
-        LossText.ofReset(preview).forEach(Output.stdout()::println);
-        String answer = terminal.readLine("Reset and delete these messages? [y/N] ");
-        if (answer == null || !answer.strip().matches("(?i)y|yes")) {
-            throw ClusterException.failed("SM-STOPPED", "The reset was canceled; nothing has changed");
+    private static void confirm(Remote remote, GroupReset.Done preview) {
+        if (preview.losses().stream().anyMatch(loss -> loss.deleted() > 0)) {
+            remote.confirmation().require(String.join(" ", LossText.ofReset(preview)));
         }
     }
 
@@ -228,6 +228,7 @@ final class GroupCommand extends CommandGroup {
                     @Nullable
                     String span) {
         Long until = span == null ? null : (Long) pausedUntilMillis(span);
+        which.locate(remote);
         return change(remote, which, new GroupChange(true, until, null), "Paused " + which.describe() + ".");
     }
 
@@ -241,6 +242,7 @@ final class GroupCommand extends CommandGroup {
             mixinStandardHelpOptions = true,
             description = "Resume delivery to a paused consumer group.")
     int resume(@Mixin Remote remote, @Mixin Which which) {
+        which.locate(remote);
         return change(remote, which, new GroupChange(false, null, null), "Resumed " + which.describe() + ".");
     }
 
@@ -305,6 +307,7 @@ final class GroupCommand extends CommandGroup {
                         settings.maxDeliveries == null ? null : (Integer) parseMaxDeliveries(settings.maxDeliveries))
                 .build();
         if (settings.hasPolicy() || change.hasLimits()) {
+            which.locate(remote);
             return changePolicy(remote, which, change);
         }
         if (settings.strict == null) {
@@ -312,6 +315,7 @@ final class GroupCommand extends CommandGroup {
                     "Missing required option: one of --strict-order, --order-by, --on-dead-letter, --retry-backoff,"
                             + " --ack-wait, --max-deliveries");
         }
+        which.locate(remote);
         return change(
                 remote,
                 which,
@@ -356,10 +360,13 @@ final class GroupCommand extends CommandGroup {
             @Option(names = "--yes", description = "Confirm the deletion.") boolean yes,
             @Option(names = "--dry-run", description = "Show what would be deleted, without deleting it.")
                     boolean dryRun) {
+        which.locate(remote);
         if (!yes && !dryRun) {
-            throw ClusterException.wrongUsage("Deleting " + which.describe()
-                    + " discards its position and, in an ack-based station, the messages that no other group needs."
-                    + " Add --yes to confirm, or --dry-run to preview");
+            remote.confirmation()
+                    .require(
+                            "Deleting " + which.describe()
+                                    + " discards its position and, in an ack-based station, the messages that no other group needs.",
+                            Confirmation.OR_PREVIEW);
         }
         try (ApiClient api = remote.connect()) {
             if (dryRun) {

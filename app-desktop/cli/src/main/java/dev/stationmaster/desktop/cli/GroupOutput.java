@@ -20,6 +20,9 @@ import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.RemovalCause;
 import dev.stationmaster.gateway.contract.UnreadExpiry;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,7 +36,6 @@ final class GroupOutput {
     private static final String GROUP_ROW = "%-24s %-24s %7s %12s %8s %-18s %-22s %s";
     private static final String PARTITION_ROW = "%-9s %12s %14s %14s %14s %12s";
     private static final String LEDGER_ROW = "  %-30s %12s";
-    private static final String MEMBER_ROW = "%-28s %-12s %9s %9s %14s %8s  %s";
     private static final String KEY_ROW = "%-32s %9s %9s %12s %8s  %s";
 
     private GroupOutput() {}
@@ -108,7 +110,7 @@ final class GroupOutput {
                 GROUP_ROW.formatted("GROUP", "STATION", "MEMBERS", "LAG", "OLDEST", "TREND", "CAUGHT UP IN", "STATUS"));
         for (GroupsView.Row row : view.groups()) {
             lines.add(GROUP_ROW.formatted(
-                    GroupLabel.of(row.group()),
+                    name(row),
                     StationName.queueLabel(row.station()),
                     row.members(),
                     lag(row),
@@ -132,11 +134,16 @@ final class GroupOutput {
             lines.add("Warning: no response from " + (numbers.size() == 1 ? "partition " : "partitions ")
                     + String.join(", ", numbers) + ". Totals may be incomplete.");
         }
-        lines.add(field("Group:", GroupLabel.of(row.group())));
+        boolean isOfQueue = GroupLabel.isOfQueue(row.station(), row.group());
+        lines.add(field("Group:", (isOfQueue ? "consumers of AMQP queue " : "") + name(row)));
         lines.add(field("Station:", StationName.queueLabel(row.station())));
         lines.add(field("Status:", GroupWords.status(view, nowMillis)));
-        lines.add(field("Lag:", lag(row) + ", " + GroupWords.outlook(row)));
-        lines.add(field("Ack wait:", TypedValues.formatDuration(settings.ackWaitMillis())));
+        boolean isCaughtUp = row.lag() == 0 && !row.hasLowerBounds();
+        lines.add(field("Lag:", lag(row) + (isCaughtUp ? "" : ", " + GroupWords.outlook(row))));
+        // An AMQP consumer keeps a message until it settles it or disconnects.
+        if (!isOfQueue) {
+            lines.add(field("Ack wait:", TypedValues.formatDuration(settings.ackWaitMillis())));
+        }
         lines.add(field("Max deliveries:", settings.maxDeliver() < 0 ? "unlimited" : settings.maxDeliver()));
         lines.addAll(delivery(row.delivery(), settings.isStrict()));
         if (settings.filterCount() > 0) {
@@ -175,19 +182,41 @@ final class GroupOutput {
             lines.addAll(blockedKeys(view.blockedKeys(), nowMillis));
         }
         lines.add("");
-        lines.add(MEMBER_ROW.formatted(
-                "MEMBER", "CLIENT", "LAST PULL", "LAST ACK", "UNACKNOWLEDGED", "ACK TIME", "FAILURES"));
-        for (GroupView.Member member : view.members()) {
-            lines.add(MEMBER_ROW.formatted(
-                    StationName.inText(member.names()) + (member.active() ? "" : " (disconnected)"),
+        lines.addAll(members(view.members(), nowMillis));
+        return lines;
+    }
+
+    /// The group that the consumers of an AMQP queue share has the queue's name.
+    static String name(GroupsView.Row row) {
+        return GroupLabel.isOfQueue(row.station(), row.group())
+                ? StationName.queueLabel(row.station())
+                : GroupLabel.of(row.group());
+    }
+
+    /// Past connections of one name share the row of the latest, unless they hold messages or differ in failures.
+    private static List<String> members(List<GroupView.Member> members, long nowMillis) {
+        Map<Object, List<GroupView.Member>> rows = new LinkedHashMap<>();
+        for (GroupView.Member member : members) {
+            Object key = member.active() || member.inHand() > 0
+                    ? rows.size()
+                    : List.of(member.names(), member.client(), GroupWords.failures(member.counts()));
+            rows.computeIfAbsent(key, _ -> new ArrayList<>()).add(member);
+        }
+        Table table =
+                new Table("MEMBER", "CLIENT", ">LAST PULL", ">LAST ACK", ">UNACKNOWLEDGED", ">ACK TIME", "FAILURES");
+        for (List<GroupView.Member> same : rows.values()) {
+            GroupView.Member member = Collections.max(same, Comparator.comparingLong(GroupView.Member::seenMillis));
+            String gone = same.size() == 1 ? " (disconnected)" : " (" + same.size() + " disconnected)";
+            table.add(
+                    StationName.inText(member.names()) + (member.active() ? "" : gone),
                     member.client(),
                     ago(member.lastPullMillis(), nowMillis),
                     ago(member.lastAckMillis(), nowMillis),
                     member.inHand(),
                     member.ackMillis() == null ? "-" : Figures.span(Math.round(member.ackMillis())),
-                    GroupWords.failures(member.counts())));
+                    GroupWords.failures(member.counts()));
         }
-        return lines;
+        return table.lines();
     }
 
     private static List<String> ledger(@Nullable GroupLedger ledger) {

@@ -128,9 +128,12 @@ final class HostsCommand extends CommandGroup {
             @Parameters(paramLabel = "NODE", description = "Node number, starting at 1.") int node,
             @Option(names = "--yes", description = "Confirm the replacement.") boolean yes) {
         if (!yes) {
-            throw ClusterException.wrongUsage("Node " + node + " will discard its replicas and copy them from the other"
-                    + " nodes, which must have a quorum. If its disk is lost, its single-replica stations and streams"
-                    + " restart empty. No changes were made. Add --yes to replace the node");
+            Confirmation.of(false)
+                    .require(
+                            "Node " + node + " will discard its replicas and copy them from the other"
+                                    + " nodes, which must have a quorum. If its disk is lost, its single-replica stations and streams"
+                                    + " restart empty.",
+                            "No changes were made. Add --yes to replace the node");
         }
         Path file = directory.files().replace(node);
         Output.stdout().println("Changed " + file + ". Copy it to the node's host, and start the node.");

@@ -44,9 +44,9 @@ final class KeyValueCommand extends CommandGroup {
         @Option(names = "--yes", description = "Confirm the deletion.")
         private boolean yes;
 
-        void requireConfirmed(String consequence) {
+        void requireConfirmed(Remote remote, String consequence) {
             if (!yes) {
-                throw ClusterException.wrongUsage(consequence + ". Add --yes to confirm");
+                remote.confirmation().require(consequence + ".");
             }
         }
     }
@@ -106,8 +106,13 @@ final class KeyValueCommand extends CommandGroup {
                     String markerTtl) {
         try (ApiClient api = remote.connect()) {
             remote.report(
-                    new HttpBucketLink(api)
-                            .create(BucketKind.KEY_VALUE, new BucketRequest(bucket, history, replicas, markerTtl)),
+                    CreationErrors.ofReplicas(
+                            api,
+                            replicas,
+                            () -> new HttpBucketLink(api)
+                                    .create(
+                                            BucketKind.KEY_VALUE,
+                                            new BucketRequest(bucket, history, replicas, markerTtl))),
                     "Created bucket " + bucket + ".");
         }
         return 0;
@@ -201,7 +206,7 @@ final class KeyValueCommand extends CommandGroup {
 
     @Command(name = "del", mixinStandardHelpOptions = true, description = "Delete a key and keep its history.")
     int delete(@Mixin Remote remote, @Mixin KeyOperands operands, @Mixin RemovalOptions options) {
-        options.requireConfirmed("This deletes key " + operands.key + " from bucket " + operands.bucket);
+        options.requireConfirmed(remote, "This deletes key " + operands.key + " from bucket " + operands.bucket);
         try (ApiClient api = remote.connect()) {
             report(
                     remote,
@@ -215,7 +220,7 @@ final class KeyValueCommand extends CommandGroup {
     @Command(name = "purge", mixinStandardHelpOptions = true, description = "Delete a key and its history.")
     int purge(@Mixin Remote remote, @Mixin KeyOperands operands, @Mixin RemovalOptions options) {
         options.requireConfirmed(
-                "This deletes all revisions of key " + operands.key + " from bucket " + operands.bucket);
+                remote, "This deletes all revisions of key " + operands.key + " from bucket " + operands.bucket);
         try (ApiClient api = remote.connect()) {
             report(
                     remote,

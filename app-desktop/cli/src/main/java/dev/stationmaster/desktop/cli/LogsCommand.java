@@ -63,7 +63,7 @@ final class LogsCommand implements Callable<Integer> {
     private @Nullable String until;
 
     @Option(
-            names = "--tail",
+            names = {"--tail", "--limit"},
             paramLabel = "N",
             description = "Print only the newest N records, at most 5000 (default: 200, or all with --since or --all).")
     private @Nullable Integer tail;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.AutoComplete;
@@ -35,7 +36,7 @@ public final class Manual {
 
     private static void writePages(CommandLine command, Path folder) throws IOException {
         Files.writeString(folder.resolve(name(command) + ".1"), page(command));
-        for (CommandLine below : command.getSubcommands().values()) {
+        for (CommandLine below : subcommands(command)) {
             writePages(below, folder);
         }
     }
@@ -46,7 +47,7 @@ public final class Manual {
                 .filter(argument -> !argument.hidden())
                 .map(argument -> item(label(argument), String.join(" ", argument.description())))
                 .collect(Collectors.joining());
-        String commands = command.getSubcommands().values().stream()
+        String commands = subcommands(command).stream()
                 .map(below -> item(name(below) + "(1)", summary(below)))
                 .collect(Collectors.joining());
         return ".TH " + name(command).toUpperCase(Locale.ROOT) + " 1 \"\" Stationmaster\n.nh\n.ad l\n"
@@ -57,6 +58,11 @@ public final class Manual {
                 + (command.getParent() == null
                         ? FILES + section("EXIT STATUS", exitCodes())
                         : section("SEE ALSO", line(name(command.getParent()) + "(1)")));
+    }
+
+    /// Picocli lists a command once more for each alias.
+    private static List<CommandLine> subcommands(CommandLine command) {
+        return command.getSubcommands().values().stream().distinct().toList();
     }
 
     private static String name(CommandLine command) {

@@ -53,7 +53,7 @@ record NewGroupEffect(long unclaimed) {
         return Optional.of(new NewGroupEffect(unclaimed));
     }
 
-    private static boolean isToken(String name) {
+    static boolean isToken(String name) {
         return name.matches("[A-Za-z0-9._-]{1,128}");
     }
 

@@ -1,6 +1,5 @@
 package dev.stationmaster.desktop.cli;
 
-import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
 import dev.stationmaster.desktop.cluster.NodeService;
 import dev.stationmaster.desktop.link.ApiClient;
@@ -77,14 +76,17 @@ final class NodeCommand extends CommandGroup {
     int replace(
             @Mixin Common common,
             @Parameters(paramLabel = "NODE", description = "Node number, starting at 1.") int node,
-            @Option(names = "--yes", description = "Confirm the replacement. Without it, only show what would be lost.")
+            @Option(
+                            names = "--yes",
+                            description = "Confirm the replacement. Without it, first show what would be lost.")
                     boolean yes) {
         SupervisorClient supervisor = LocalSupervisor.require(common.data());
         String consequences = supervisor.describeReplacement(node);
         if (!yes) {
-            throw ClusterException.wrongUsage(consequences + " No changes were made. Add --yes to replace the node");
+            common.confirmation().require(consequences, "No changes were made. Add --yes to replace the node");
+        } else {
+            (common.json() ? Output.stderr() : Output.stdout()).println(consequences);
         }
-        (common.json() ? Output.stderr() : Output.stdout()).println(consequences);
         return act(common, node, "replace", "replaced");
     }
 

@@ -136,8 +136,7 @@ final class NotifyCommand extends CommandGroup {
             @Parameters(paramLabel = "NAME", description = "Webhook name.") String name,
             @Option(names = "--yes", description = "Confirm the deletion.") boolean yes) {
         if (!yes) {
-            throw ClusterException.wrongUsage(
-                    "Deleting webhook " + name + " discards its URL, which cannot be recovered. Add --yes to confirm");
+            remote.confirmation().require("Deleting webhook " + name + " discards its URL, which cannot be recovered.");
         }
         try (ApiClient api = remote.connect()) {
             JsonNode reply = api.json(NotificationEndpoints.DELETE.call(name));

@@ -10,8 +10,9 @@ import dev.stationmaster.gateway.contract.BucketKind;
 import dev.stationmaster.gateway.contract.BucketRequest;
 import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.ObjectsView;
-import java.nio.file.Files;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -69,7 +70,11 @@ final class ObjectCommand extends CommandGroup {
                     Integer replicas) {
         try (ApiClient api = remote.connect()) {
             remote.report(
-                    new HttpBucketLink(api).create(BucketKind.OBJECT_STORE, new BucketRequest(store, null, replicas)),
+                    CreationErrors.ofReplicas(
+                            api,
+                            replicas,
+                            () -> new HttpBucketLink(api)
+                                    .create(BucketKind.OBJECT_STORE, new BucketRequest(store, null, replicas))),
                     "Created object store " + store + ".");
         }
         return 0;
@@ -79,19 +84,25 @@ final class ObjectCommand extends CommandGroup {
     int put(
             @Mixin Remote remote,
             @Parameters(paramLabel = "STORE", description = "Object store name.") String store,
-            @Parameters(paramLabel = "FILE", description = "File to upload.") Path file,
+            @Parameters(paramLabel = "FILE", description = "File to upload, or - for standard input.") Path file,
             @Option(names = "--name", paramLabel = "NAME", description = "Object name (default: the file name).")
                     @Nullable
                     String name,
-            @Option(names = "--yes", description = "Replace the object if it exists.") boolean yes) {
+            @Option(names = "--yes", description = "Replace the object if it exists.") boolean yes)
+            throws IOException, InterruptedException {
+        if (name == null && StandardStream.isDash(file)) {
+            throw ClusterException.wrongUsage("--name is required to upload standard input");
+        }
         ObjectsView.StoredObject object;
         try (ApiClient api = remote.connect()) {
             ObjectTransfer transfer = transfer(api, store, "uploading");
             String objectName = name == null ? String.valueOf(file.getFileName()) : name;
-            if (!yes && transfer.exists(objectName)) {
-                throw ClusterException.wrongUsage("Object " + objectName + " already exists. Add --yes to replace it");
+            boolean replaces = yes || transfer.exists(objectName);
+            if (replaces && !yes) {
+                remote.confirmation()
+                        .require("Object " + objectName + " already exists.", "Add --yes to replace it", "Replace it?");
             }
-            object = transfer.upload(file, objectName, yes);
+            object = StandardStream.reading(file, source -> transfer.upload(source, objectName, replaces));
         } finally {
             Output.stderr().printProgress("");
         }
@@ -109,23 +120,29 @@ final class ObjectCommand extends CommandGroup {
                             names = "--to",
                             paramLabel = "FILE",
                             description =
-                                    "File to write (default: the last part of the name, in the current directory).")
+                                    "File to write, or - for standard output (default: the last part of the name, in the current directory).")
                     @Nullable
                     Path to,
-            @Option(names = "--yes", description = "Overwrite FILE if it exists.") boolean yes) {
-        Path file = to == null ? Path.of(SafeFileName.of(name)) : to;
-        if (!yes && Files.isRegularFile(file)) {
-            throw ClusterException.wrongUsage(file + " already exists. Add --yes to overwrite it");
+            @Option(names = "--yes", description = "Overwrite FILE if it exists.") boolean yes)
+            throws IOException, InterruptedException {
+        // An object may be named like standard output.
+        Path file = to == null ? Path.of(SafeFileName.of(name).replaceFirst("^-$", "./-")) : to;
+        if (!yes) {
+            remote.confirmation().requireOverwrite(file);
         }
         ObjectsView.StoredObject object;
         try (ApiClient api = remote.connect()) {
-            object = transfer(api, store, "downloading").download(name, file);
+            object = StandardStream.writing(
+                    file, target -> transfer(api, store, "downloading").download(name, target));
         } finally {
             Output.stderr().printProgress("");
         }
-        remote.report(
+        StandardStream.report(
+                remote,
+                file,
                 object,
-                "Downloaded " + name + " to " + file + " (" + TypedValues.formatCount(object.size(), "byte") + ").");
+                List.of("Downloaded " + name + " to " + StandardStream.outputName(file) + " ("
+                        + TypedValues.formatCount(object.size(), "byte") + ")."));
         return 0;
     }
 
@@ -141,8 +158,7 @@ final class ObjectCommand extends CommandGroup {
             @Parameters(paramLabel = "NAME", description = "Object name.") String name,
             @Option(names = "--yes", description = "Confirm the deletion.") boolean yes) {
         if (!yes) {
-            throw ClusterException.wrongUsage(
-                    "This deletes object " + name + " from object store " + store + ". Add --yes to confirm");
+            remote.confirmation().require("This deletes object " + name + " from object store " + store + ".");
         }
         try (ApiClient api = remote.connect()) {
             new HttpBucketLink(api).deleteObject(store, name, 0);

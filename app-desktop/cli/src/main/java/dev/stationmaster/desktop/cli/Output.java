@@ -108,6 +108,11 @@ final class Output {
         }
     }
 
+    /// Prints a part of a longer value, without a line break of its own.
+    void printChunk(byte[] content) {
+        stream.writeBytes(isTerminal ? TerminalText.escape(content, true).getBytes(stream.charset()) : content);
+    }
+
     /// Overwrites the current line of a terminal; an empty text clears it. Prints nothing elsewhere.
     void printProgress(String text) {
         if (isTerminal) {

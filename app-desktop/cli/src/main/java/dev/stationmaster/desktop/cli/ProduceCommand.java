@@ -130,7 +130,12 @@ final class ProduceCommand implements Callable<Integer> {
             Iterator<byte[]> payloads = payloads(message, bytesMax);
             // Invalid headers must not create the station.
             headers(given, client);
-            List<Integer> partitions = partitions(client.createProducer(station, PRODUCER));
+            boolean isNew = StationLookup.isMissing(remote, client.connection(), station);
+            List<Integer> all = client.createProducer(station, PRODUCER);
+            if (isNew) {
+                StationLookup.reportCreated(remote, station);
+            }
+            List<Integer> partitions = partitions(all);
             if (TopicPlacement.hasKey(given, key == null ? "" : key)) {
                 retentionType = retentionType();
             }

@@ -3,7 +3,6 @@ package dev.stationmaster.desktop.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
-import dev.stationmaster.engine.input.TextFiles;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +15,10 @@ import picocli.CommandLine.Option;
 
 /// The options of `produce` that select its payloads and headers.
 final class ProduceInput {
-    @Option(names = "--file", paramLabel = "FILE", description = "Send this file as one message, byte for byte.")
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "Send this file, or standard input for -, as one message, byte for byte.")
     private @Nullable Path file;
 
     @Option(
@@ -54,7 +56,7 @@ final class ProduceInput {
     /// A file is read at once, standard input as the iterator advances.
     Iterator<byte[]> payloads(@Nullable String message, InputStream stdin, long bytesMax) {
         if (file != null) {
-            return Collections.nCopies(count, TextFiles.readBytes(file, bytesMax))
+            return Collections.nCopies(count, StandardStream.readBytes(file, bytesMax))
                     .iterator();
         }
         if (message != null) {

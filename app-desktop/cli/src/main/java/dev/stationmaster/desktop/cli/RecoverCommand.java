@@ -33,7 +33,7 @@ final class RecoverCommand implements Callable<Integer> {
             description = "Configuration file of any node of a multi-machine cluster, after 'hosts recover'.")
     private @Nullable Path config;
 
-    @Option(names = "--yes", description = "Confirm the recovery. Without it, only show what may be lost.")
+    @Option(names = "--yes", description = "Confirm the recovery. Without it, first show what may be lost.")
     private boolean yes;
 
     private record Result(boolean ok, List<String> plan, String log) {}
@@ -71,8 +71,8 @@ final class RecoverCommand implements Callable<Integer> {
             plan.forEach(Output.stdout()::println);
         }
         if (!yes) {
-            throw ClusterException.wrongUsage(
-                    (common.json() ? String.join(" ", plan) + " " : "") + "No changes were made. Add --yes to recover");
+            common.confirmation()
+                    .require(common.json() ? String.join(" ", plan) : "", "No changes were made. Add --yes to recover");
         }
     }
 }

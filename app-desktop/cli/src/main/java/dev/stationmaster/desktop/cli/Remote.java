@@ -4,11 +4,16 @@ import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.Credentials;
+import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.StationClient;
 import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.desktop.remote.KnownCluster;
+import dev.stationmaster.desktop.remote.SystemPasswordStore;
 import dev.stationmaster.engine.contract.TlsFiles;
+import dev.stationmaster.engine.input.Variables;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
+import dev.stationmaster.gateway.api.UserEndpoints;
+import dev.stationmaster.gateway.contract.UserKind;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +24,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// Which cluster a command speaks to: the one of `--data`, or the one of `--api`.
+/// Which cluster a command speaks to: that of `--data`, `--api` or `--cluster`.
 final class Remote {
     @Mixin
     private final Common common;
@@ -37,7 +42,8 @@ final class Remote {
             names = "--password",
             paramLabel = "PASSWORD",
             parameterConsumer = VerbatimValue.class,
-            description = "Password of the user. Not needed for root on the local cluster.")
+            description = "Password of the user, or - to read it from standard input. Not needed for root on the local"
+                    + " cluster (default: the one saved for --cluster, STATIONMASTER_PASSWORD, or a prompt).")
     private @Nullable String password;
 
     @Option(
@@ -61,6 +67,12 @@ final class Remote {
             description = "Private key (PEM) of the client certificate.")
     private String key = "";
 
+    /// Kept, because a command may log in several times, and the user is asked once.
+    private @Nullable FoundPassword found;
+
+    /// @param source for an error, such as `STATIONMASTER_PASSWORD`
+    private record FoundPassword(String value, String source) {}
+
     /// An empty value names no file, as when the option is left out.
     static final class OptionalFile implements ITypeConverter<String> {
         @Override
@@ -79,6 +91,10 @@ final class Remote {
 
     boolean json() {
         return common.json();
+    }
+
+    Confirmation confirmation() {
+        return common.confirmation();
     }
 
     void report(Object value, List<String> lines) {
@@ -102,12 +118,34 @@ final class Remote {
 
     /// A command for the cluster's own machine.
     String localShellCommand(List<String> arguments) {
-        return common.shellCommand(arguments);
+        return savedRemote().isPresent() ? ShellCommand.of(arguments) : common.shellCommand(arguments);
     }
 
-    /// Empty with `--api`.
+    /// Empty for a remote cluster.
     Optional<DataDirectory> dataDirectory() {
-        return api == null ? Optional.of(common.data()) : Optional.empty();
+        return isLocal() ? Optional.of(common.data()) : Optional.empty();
+    }
+
+    private boolean isLocal() {
+        return savedRemote().isEmpty() && api == null;
+    }
+
+    private Optional<KnownCluster.Remote> savedRemote() {
+        Optional<KnownCluster> saved = common.saved();
+        if (saved.isPresent() && api != null) {
+            throw ClusterException.wrongUsage("--cluster and --api cannot be combined");
+        }
+        return saved.filter(KnownCluster.Remote.class::isInstance)
+                .map(KnownCluster.Remote.class::cast)
+                .map(known -> new KnownCluster.Remote(
+                        known.api(),
+                        user().orElse(known.user()),
+                        new TlsFiles(
+                                certificate.isEmpty() ? known.tls().certificate() : certificate,
+                                certificate.isEmpty() && key.isEmpty()
+                                        ? known.tls().key()
+                                        : tlsFiles().key(),
+                                authorities.isEmpty() ? known.tls().trusted() : authorities)));
     }
 
     private static void addOption(List<String> arguments, String option, @Nullable String value) {
@@ -125,6 +163,10 @@ final class Remote {
     }
 
     KnownCluster cluster() {
+        Optional<KnownCluster.Remote> saved = savedRemote();
+        if (saved.isPresent()) {
+            return saved.get();
+        }
         if (api == null) {
             return new KnownCluster.Local(common.data().root());
         }
@@ -144,14 +186,14 @@ final class Remote {
                 "Invalid --api '" + url + "': expected http://host:port or https://host:port");
     }
 
-    /// The cluster of `--api`, or the one that runs on `--data`.
+    /// Logs in with the first request.
     ApiClient connect() {
         return new ApiClient(credentials());
     }
 
     /// Its brokers. The supervisor has their addresses, but only the API has their host name for TLS.
     StationClient brokers() throws InterruptedException {
-        if (api == null) {
+        if (isLocal()) {
             SupervisedCluster.Access local = local();
             if ("http".equals(local.root().api().getScheme())) {
                 return StationClient.connectWithoutTls(local.brokers(), withGivenUser(local.root()));
@@ -165,25 +207,62 @@ final class Remote {
 
     /// For what a command has to know before it connects to the brokers, which may be as an application user.
     ApiClient lookups() {
-        return new ApiClient(api == null ? local().root() : credentials());
+        return new ApiClient(isLocal() ? local().root() : credentials());
     }
 
     private Credentials credentials() {
-        return withGivenUser(api == null ? local().root() : new Credentials(address(api), "root", "", tlsFiles()));
+        return withGivenUser(savedRemote()
+                .map(saved -> saved.credentials(""))
+                .orElseGet(() -> api == null ? local().root() : new Credentials(address(api), "root", "", tlsFiles())));
     }
 
     private Credentials withGivenUser(Credentials known) {
         String name = user == null ? known.user() : user;
-        String word = password != null ? password : name.equals(known.user()) ? known.password() : "";
-        if (word.isEmpty()) {
-            throw ClusterException.wrongUsage("--password is required to log in as " + name);
+        if (found == null) {
+            found = findPassword(name, name.equals(known.user()) ? known.password() : "")
+                    .filter(each -> !each.value().isEmpty())
+                    .orElseThrow(() -> ClusterException.wrongUsage("A password is required to log in as " + name
+                            + ". Set " + Passwords.VARIABLE + ", or use --password - to read it from standard input"));
         }
-        return new Credentials(known.api(), name, word, known.tls());
+        return new Credentials(known.api(), name, found.value(), known.tls());
+    }
+
+    /// The variable comes after what belongs to this cluster, because it may be set for another one.
+    private Optional<FoundPassword> findPassword(String name, String ofDataDirectory) {
+        if (password != null) {
+            return Optional.of(new FoundPassword(password, "--password"));
+        }
+        if (!ofDataDirectory.isEmpty()) {
+            return Optional.of(new FoundPassword(ofDataDirectory, "the data directory"));
+        }
+        return savedRemote()
+                .flatMap(saved -> new SystemPasswordStore().read(saved.account()))
+                .map(value -> new FoundPassword(value, "the system's credential store"))
+                .or(() -> Variables.get(Passwords.VARIABLE).map(value -> new FoundPassword(value, Passwords.VARIABLE)))
+                .or(() -> Terminal.find()
+                        .map(terminal -> new FoundPassword(
+                                Passwords.ask(terminal, "Password for " + name + ": "), "the prompt")));
+    }
+
+    /// What to check after the management API has rejected the login.
+    String loginAdvice() {
+        if (user != null && isLocal()) {
+            try (ApiClient asRoot = lookups()) {
+                if (asRoot.send(UserEndpoints.GET.call(user)).kind() == UserKind.APPLICATION) {
+                    return "This command needs a management user; " + user
+                            + " is an application user, which can run produce and consume";
+                }
+            } catch (LinkException _) {
+                // The general advice applies.
+            }
+        }
+        return "Check the user, and the password" + (found == null ? "" : " from " + found.source())
+                + (user == null ? "" : ". An application user cannot log in to the management API");
     }
 
     /// The data directory, where the command is given by who owns it and names nobody else.
     Optional<DataDirectory> owned() {
-        return api == null && user == null && password == null ? Optional.of(common.data()) : Optional.empty();
+        return isLocal() && user == null && password == null ? Optional.of(common.data()) : Optional.empty();
     }
 
     private SupervisedCluster.Access local() {

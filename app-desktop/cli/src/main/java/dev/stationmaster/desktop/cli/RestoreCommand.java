@@ -39,7 +39,7 @@ final class RestoreCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "Backup file to read.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "Backup file to read, or - for standard input.")
     private Path file = Path.of("");
 
     @Option(
@@ -84,17 +84,26 @@ final class RestoreCommand implements Callable<Integer> {
     private boolean dryRun;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         RestoreOptions options = options();
+        return StandardStream.reading(file, source -> run(source, options));
+    }
+
+    private int run(Path source, RestoreOptions options) throws IOException {
         VerifiedBackup backup;
         try {
-            backup = BackupFile.verify(file, fraction -> BackupSummary.printProgress("verifying", fraction));
+            backup = BackupFile.verify(source, fraction -> BackupSummary.printProgress("verifying", fraction));
         } finally {
             Output.stderr().printProgress("");
         }
         BackupSummary summary = BackupSummary.of(file, backup, stations);
         if (verifyOnly) {
-            return report(false, file + " is valid. It contains " + summary.contents(), summary, List.of());
+            return report(
+                    false,
+                    (StandardStream.isDash(file) ? "The backup" : file) + " is valid. It contains "
+                            + summary.contents(),
+                    summary,
+                    List.of());
         }
         try (ApiClient api = remote.connect()) {
             BackupLink link = new HttpBackupLink(api);
@@ -112,7 +121,7 @@ final class RestoreCommand implements Callable<Integer> {
                             true,
                             "Restored " + contents,
                             summary,
-                            restore(link, options).notes());
+                            restore(link, source, options).notes());
         }
     }
 
@@ -143,7 +152,9 @@ final class RestoreCommand implements Callable<Integer> {
     }
 
     private RestoreOptions options() {
-        long seconds = retention.isEmpty() ? 0 : TypedValues.duration("--retention", retention, ChronoUnit.SECONDS);
+        long seconds = retention.isEmpty()
+                ? 0
+                : TypedValues.duration("--retention", retention.replaceFirst("^age=", ""), ChronoUnit.SECONDS);
         try {
             return new RestoreOptions(stations, replicas, name, seconds, RestoreOptions.kinds(only));
         } catch (Refusal e) {
@@ -151,7 +162,7 @@ final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    private RestorePlan restore(BackupLink link, RestoreOptions options) throws IOException {
+    private static RestorePlan restore(BackupLink link, Path file, RestoreOptions options) throws IOException {
         try {
             BackupSummary.printProgress("uploading", 0);
             return link.restore(

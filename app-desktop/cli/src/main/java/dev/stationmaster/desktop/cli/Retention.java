@@ -5,7 +5,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The value of `--retention`: `age=3600`, `age=7d`, `messages=N`, `bytes=10GB` or `acked`. Null selects the default.
+/// The value of `--retention`: `age=3600`, `age=7d`, `messages=N`, `bytes=10GB` or `acked`; with a unit, also only
+/// `7d` or `10GB`. Null selects the default.
 record Retention(@Nullable String type, @Nullable Long value) {
     private static final String OPTION = "--retention";
     private static final String AGE = "message_age_sec";
@@ -22,7 +23,9 @@ record Retention(@Nullable String type, @Nullable Long value) {
         int equals = text.indexOf('=');
         String value = text.substring(equals + 1).strip();
         boolean isInteger = value.matches("[0-9]{1,18}");
-        return switch (text.substring(0, Math.max(0, equals)).strip().toLowerCase(Locale.ROOT)) {
+        return switch (equals < 0
+                ? typeOfUnit(value)
+                : text.substring(0, equals).strip().toLowerCase(Locale.ROOT)) {
             case "age" ->
                 positive(
                         text,
@@ -37,6 +40,14 @@ record Retention(@Nullable String type, @Nullable Long value) {
             }
             default -> throw invalid(text, "expected age=DURATION, messages=N, bytes=SIZE or acked");
         };
+    }
+
+    /// `""` without a unit, and for `10M`, which may mean minutes, megabytes or a million messages.
+    private static String typeOfUnit(String value) {
+        if (value.matches("(?i)[0-9.]+ ?[kmgt]?i?b")) {
+            return "bytes";
+        }
+        return value.matches("[0-9][0-9a-z. ]*[a-z]") ? "age" : "";
     }
 
     /// A station's retention in the syntax of the option.

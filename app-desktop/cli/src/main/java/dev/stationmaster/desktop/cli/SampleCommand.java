@@ -1,6 +1,5 @@
 package dev.stationmaster.desktop.cli;
 
-import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.traffic.SampleTraffic;
@@ -41,8 +40,9 @@ final class SampleCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (remove && !yes) {
-            throw ClusterException.wrongUsage("Deleting the stations " + String.join(", ", SampleTraffic.STATIONS)
-                    + " also deletes their messages. Add --yes to confirm");
+            remote.confirmation()
+                    .require("Deleting the stations " + String.join(", ", SampleTraffic.STATIONS)
+                            + " also deletes their messages.");
         }
         Thread traffic = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> endBySignal(traffic), "end"));

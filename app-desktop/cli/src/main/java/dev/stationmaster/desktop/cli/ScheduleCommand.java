@@ -1,6 +1,5 @@
 package dev.stationmaster.desktop.cli;
 
-import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.api.ScheduleEndpoints;
 import dev.stationmaster.gateway.contract.MessagePlace;
@@ -72,6 +71,7 @@ final class ScheduleCommand extends CommandGroup {
 
     @Command(
             name = "get",
+            aliases = "info",
             mixinStandardHelpOptions = true,
             description = "Print the payload of a pending schedule; with --json, also its headers.")
     int get(@Mixin Remote remote, @Mixin ScheduleOperands operands) {
@@ -108,6 +108,7 @@ final class ScheduleCommand extends CommandGroup {
 
     @Command(
             name = "cancel",
+            aliases = "rm",
             mixinStandardHelpOptions = true,
             description = "Cancel a pending schedule. Messages that it has already published stay.")
     int cancel(
@@ -116,7 +117,7 @@ final class ScheduleCommand extends CommandGroup {
             @Option(names = "--yes", description = "Confirm the cancellation.") boolean yes) {
         String schedule = "schedule " + operands.place.written() + " of station " + operands.station;
         if (!yes) {
-            throw ClusterException.wrongUsage("Canceling " + schedule + " cannot be undone. Add --yes to confirm");
+            remote.confirmation().require("Canceling " + schedule + " cannot be undone.");
         }
         try (ApiClient api = remote.connect()) {
             remote.report(

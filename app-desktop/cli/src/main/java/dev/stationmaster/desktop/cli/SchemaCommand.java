@@ -116,7 +116,7 @@ final class SchemaCommand extends CommandGroup {
             @Parameters(
                             paramLabel = "FILE",
                             arity = "0..1",
-                            description = "Schema definition. Omit it to set only the rule.")
+                            description = "Schema definition, or - for standard input. Omit it to set only the rule.")
                     @Nullable
                     Path file,
             @Option(
@@ -143,7 +143,9 @@ final class SchemaCommand extends CommandGroup {
         SchemaRequest request = new SchemaRequest(
                 name,
                 kind == null && file != null ? SchemaDefinitionFile.kind(file) : kind,
-                file == null ? null : SchemaDefinitionFile.read(file),
+                file == null
+                        ? null
+                        : SchemaDefinitionFile.trim(StandardStream.readText(file, SchemaRequest.TEXT_BYTES_MAX)),
                 message,
                 rule,
                 dryRun);
@@ -171,7 +173,7 @@ final class SchemaCommand extends CommandGroup {
             @Parameters(
                             paramLabel = "FILE",
                             arity = "0..1",
-                            description = "Schema definition to compare with the active version.")
+                            description = "Schema definition, or - for standard input.")
                     @Nullable
                     Path file,
             @Option(
@@ -313,7 +315,10 @@ final class SchemaCommand extends CommandGroup {
                 description = "Validate the latest messages of this station.")
         private @Nullable String station;
 
-        @Option(names = "--file", paramLabel = "FILE", description = "Validate this file as one message.")
+        @Option(
+                names = "--file",
+                paramLabel = "FILE",
+                description = "Validate this file, or standard input for -, as one message.")
         private @Nullable Path file;
     }
 
@@ -375,8 +380,7 @@ final class SchemaCommand extends CommandGroup {
             @Parameters(paramLabel = "NAME", description = "Schema name.") String name,
             @Option(names = "--yes", description = "Confirm the deletion.") boolean yes) {
         if (!yes) {
-            throw ClusterException.wrongUsage(
-                    "Deleting schema " + name + " deletes all its versions. Add --yes to confirm");
+            remote.confirmation().require("Deleting schema " + name + " deletes all its versions.");
         }
         try (ApiClient api = remote.connect()) {
             JsonNode reply = api.json(SchemaEndpoints.DELETE.call(name));

@@ -14,7 +14,7 @@ final class SchemaFiles {
     private SchemaFiles() {}
 
     static byte[] readPayload(Path file) {
-        return TextFiles.readBytes(file, PAYLOAD_BYTES_MAX);
+        return StandardStream.readBytes(file, PAYLOAD_BYTES_MAX);
     }
 
     /// Whether the content has a byte-order mark or looks like UTF-16 or UTF-32.

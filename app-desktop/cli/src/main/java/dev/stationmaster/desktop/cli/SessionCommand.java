@@ -1,6 +1,5 @@
 package dev.stationmaster.desktop.cli;
 
-import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.i18n.MqttSessionText;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.MqttSessionCalls;
@@ -97,8 +96,9 @@ final class SessionCommand extends CommandGroup {
             MqttSessionCalls sessions = new MqttSessionCalls(api);
             if (!yes) {
                 MqttSessionDetails details = sessions.get(new MqttSessionRequests.Query(clientId, "", 0, 1));
-                throw ClusterException.wrongUsage("Deleting session '" + clientId + "' cannot be undone. "
-                        + String.join(" ", MqttSessionText.consequences(details)) + " Add --yes to confirm");
+                remote.confirmation()
+                        .require("Deleting session '" + clientId + "' cannot be undone. "
+                                + String.join(" ", MqttSessionText.consequences(details)));
             }
             MqttSessionRequests.Deleted deleted = sessions.delete(clientId);
             remote.report(deleted, MqttSessionText.deleted(deleted) + ".");

@@ -35,7 +35,7 @@ final class StationCommand extends CommandGroup {
             if (remote.json()) {
                 Output.stdout().printJson(stations);
             } else {
-                print(stations, Output.stdout());
+                StationOutput.list(stations, Output.stdout().isTerminal()).forEach(Output.stdout()::println);
             }
         }
         return 0;
@@ -104,7 +104,11 @@ final class StationCommand extends CommandGroup {
                 null,
                 dlsStation);
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.json(StationEndpoints.CREATE.call().body(request));
+            JsonNode reply = CreationErrors.ofStation(
+                    api,
+                    name,
+                    replicas,
+                    () -> api.json(StationEndpoints.CREATE.call().body(request)));
             remote.report(reply, "Created station " + name + (remote.json() ? "" : chosenSettings(api, name)) + ".");
         }
         return 0;
@@ -158,7 +162,7 @@ final class StationCommand extends CommandGroup {
     @Command(
             name = "info",
             mixinStandardHelpOptions = true,
-            description = "Show a station's settings and statistics as JSON.")
+            description = "Show a station's settings and statistics. A pipe or file gets JSON.")
     int info(
             @Mixin Remote remote,
             @Parameters(paramLabel = "NAME", converter = QueueArgument.class, description = "Station name.")
@@ -167,6 +171,10 @@ final class StationCommand extends CommandGroup {
             JsonNode station = api.json(StationEndpoints.GET.call(name));
             if (remote.json()) {
                 Output.stdout().printJson(station);
+            } else if (Output.stdout().isTerminal()) {
+                QueueArgument.loadLabels(api, remote);
+                StationOutput.info(CommandLineMain.JSON.treeToValue(station, StationView.class))
+                        .forEach(Output.stdout()::println);
             } else {
                 Output.stdout().printIndentedJson(station);
             }
@@ -231,10 +239,10 @@ final class StationCommand extends CommandGroup {
                 return;
             }
             if (removal.messages() > 0) {
-                throw ClusterException.wrongUsage("This change to station " + StationName.queueLabel(name) + " deletes "
-                        + StationEdit.words(removal) + ". "
-                        + details.stream().map(line -> line + " ").collect(Collectors.joining())
-                        + "Add --yes to confirm");
+                remote.confirmation()
+                        .require("This change to station " + StationName.queueLabel(name) + " deletes "
+                                + StationEdit.words(removal) + "."
+                                + details.stream().map(line -> " " + line).collect(Collectors.joining()));
             }
         }
         JsonNode reply = api.json(StationEndpoints.UPDATE.call(name).body(change));
@@ -258,8 +266,11 @@ final class StationCommand extends CommandGroup {
             @Option(names = "--dry-run", description = "Show what would be deleted, without deleting it.")
                     boolean dryRun) {
         if (!yes && !dryRun) {
-            throw ClusterException.wrongUsage("Purging " + names.describe() + " deletes all "
-                    + (names.isOne() ? "its" : "their") + " messages. Add --yes to confirm, or --dry-run to preview");
+            remote.confirmation()
+                    .require(
+                            "Purging " + names.describe() + " deletes all " + (names.isOne() ? "its" : "their")
+                                    + " messages.",
+                            Confirmation.OR_PREVIEW);
         }
         try (ApiClient api = remote.connect()) {
             return names.forEach(remote, name -> {
@@ -289,8 +300,11 @@ final class StationCommand extends CommandGroup {
             @Option(names = "--dry-run", description = "Show what would be deleted, without deleting it.")
                     boolean dryRun) {
         if (!yes && !dryRun) {
-            throw ClusterException.wrongUsage("Deleting " + names.describe() + " also deletes "
-                    + (names.isOne() ? "its" : "their") + " messages. Add --yes to confirm, or --dry-run to preview");
+            remote.confirmation()
+                    .require(
+                            "Deleting " + names.describe() + " also deletes " + (names.isOne() ? "its" : "their")
+                                    + " messages.",
+                            Confirmation.OR_PREVIEW);
         }
         try (ApiClient api = remote.connect()) {
             return names.forEach(remote, name -> {
@@ -313,29 +327,5 @@ final class StationCommand extends CommandGroup {
                 StationEndpoints.GET.call(name),
                 StationEndpoints.PREVIEW_LOSS.call(name).query(StationEndpoints.ACTION, action),
                 headline);
-    }
-
-    private static void print(StationsView view, Output out) {
-        if (view.stations().isEmpty()) {
-            out.println("No stations. Create one with 'stationmaster station create NAME'.");
-            return;
-        }
-        out.printf(
-                "%-32s %10s %8s %12s %8s %12s%n",
-                "STATION", "PARTITIONS", "REPLICAS", "MESSAGES", "GROUPS", "DEAD LETTERS");
-        for (StationsView.Row row : view.stations()) {
-            out.printf(
-                    "%-32s %10d %8d %12s %8s %12s%n",
-                    row.queue() == null ? row.name() : row.queue().label(),
-                    row.partitions(),
-                    row.replicas(),
-                    known(row.messages()),
-                    known(row.groups()),
-                    known(row.deadLetters()));
-        }
-    }
-
-    private static String known(@Nullable Object figure) {
-        return figure == null ? "?" : figure.toString();
     }
 }

@@ -102,7 +102,7 @@ final class StreamEdit {
                     return;
                 }
                 if (loss.deleted() > 0) {
-                    throw ClusterException.wrongUsage(String.join(" ", lines) + " Add --yes to confirm");
+                    remote.confirmation().require(String.join(" ", lines));
                 }
             }
             StreamChange.Done done =

@@ -39,7 +39,8 @@ final class TailCommand implements Callable<Integer> {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Start at a time such as 15m, 2026-12-24 or 2026-12-24T18:00:00Z (default: now).")
+            description =
+                    "Start at oldest, or at a time such as 15m, 2026-12-24 or 2026-12-24T18:00:00Z (default: now).")
     private @Nullable String since;
 
     @Option(names = "--count", paramLabel = "N", description = "Exit after this many messages (default: no limit).")
@@ -54,7 +55,7 @@ final class TailCommand implements Callable<Integer> {
             String next = "time:"
                     + (since == null
                             ? System.currentTimeMillis()
-                            : Math.max(0, TypedValues.epochMillis("--since", since)));
+                            : since.equals("oldest") ? 0 : Math.max(0, TypedValues.epochMillis("--since", since)));
             boolean isCut = false;
             while (count > 0) {
                 try {

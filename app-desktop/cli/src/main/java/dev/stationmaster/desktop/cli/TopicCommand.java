@@ -163,8 +163,7 @@ final class TopicCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             TopicsLink link = new HttpTopicsLink(api);
             if (!yes) {
-                throw ClusterException.wrongUsage(
-                        TopicText.wouldClear(link.countRetained(filter)) + " Add --yes to confirm");
+                remote.confirmation().require(TopicText.wouldClear(link.countRetained(filter)));
             }
             ClearRetained.Result result = link.clearRetained(filter);
             remote.report(result, TopicText.cleared(result));

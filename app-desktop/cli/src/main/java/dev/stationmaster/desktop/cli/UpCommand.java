@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.ClusterOptions;
 import dev.stationmaster.desktop.cluster.ClusterOptionsBuilder;
+import dev.stationmaster.desktop.cluster.Credentials;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.DetachedSupervisor;
 import dev.stationmaster.desktop.cluster.ExternalDatabase;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Spec;
         description = "Start the local cluster. It runs in the foreground until Ctrl-C, unless --detach is given.")
 final class UpCommand implements Callable<Integer> {
     private static final List<String> NOT_TEMPORARY =
-            List.of("--data", "--detach", "--host", "--ports", "--port-base", "--postgres");
+            List.of("--data", "--cluster", "--detach", "--host", "--ports", "--port-base", "--postgres");
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -106,7 +107,7 @@ final class UpCommand implements Callable<Integer> {
             names = "--password",
             paramLabel = "PASSWORD",
             parameterConsumer = VerbatimValue.class,
-            description = "Password for the root user, set at the first start.")
+            description = "Password for the root user, set at the first start; - reads it from standard input.")
     private @Nullable String password;
 
     @Option(
@@ -224,10 +225,21 @@ final class UpCommand implements Callable<Integer> {
             return supervise(options, log);
         } catch (ClusterException failure) {
             log.onStartFailed(failure);
-            throw failure;
+            throw failure.exitCode() == ClusterException.DATA_IN_USE ? inUse(failure) : failure;
         } finally {
             endCapture.run();
         }
+    }
+
+    /// Replaces the lock's general advice by the command for this directory.
+    private ClusterException inUse(ClusterException failure) {
+        String holder = failure.text().replaceFirst("; stop it with .*", "");
+        return new ClusterException(
+                failure.code(),
+                failure.exitCode(),
+                "A cluster is already running: " + holder + ". Use another directory, or stop it with: "
+                        + common.shellCommand(List.of("down")),
+                failure);
     }
 
     private int runTemporary() throws InterruptedException {
@@ -410,9 +422,20 @@ final class UpCommand implements Callable<Integer> {
             if (hasTls) {
                 out.println("  TLS files   " + options.data().tls());
             }
+            out.println("  login       " + login(options.data()));
             out.println("  data        " + started.data());
             out.println(detach ? "To stop it, run: " + common.shellCommand(List.of("down")) : "Press Ctrl-C to stop.");
         }
+    }
+
+    /// Only the documented default password is printed, because this output often goes to a log.
+    private static String login(DataDirectory data) {
+        boolean isDefault = Credentials.read(data)
+                .filter(credentials -> credentials.rootPassword().equals(ClusterOptions.DEFAULT_PASSWORD))
+                .isPresent();
+        return isDefault
+                ? "user root, password " + ClusterOptions.DEFAULT_PASSWORD
+                : "user root, with the password that was set ('user passwd root' resets it)";
     }
 
     private ProtocolChoice protocolChoice() {

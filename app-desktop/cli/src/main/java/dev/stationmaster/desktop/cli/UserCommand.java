@@ -6,7 +6,6 @@ import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.RootPassword;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.LinkException;
-import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.api.UserEndpoints;
 import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.UserImpact;
@@ -16,7 +15,6 @@ import dev.stationmaster.gateway.contract.UsersView;
 import dev.stationmaster.metadata.NamePatterns;
 import dev.stationmaster.metadata.PasswordRule;
 import dev.stationmaster.metadata.TopicPattern;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +89,6 @@ final class UserCommand extends CommandGroup {
 
     /// `--password` is that of who asks.
     static final class NewPassword {
-        private static final int BYTES_MAX = 256;
 
         @Option(
                 names = "--new-password",
@@ -107,18 +104,7 @@ final class UserCommand extends CommandGroup {
         private boolean allowsShort;
 
         Optional<String> read() {
-            if (!"-".equals(word)) {
-                return Optional.ofNullable(word);
-            }
-            InputLines lines = InputLines.text(System.in, BYTES_MAX);
-            try {
-                if (!lines.hasNext()) {
-                    throw new InvalidInputException("No password on standard input");
-                }
-                return Optional.of(new String(lines.next(), StandardCharsets.UTF_8));
-            } catch (InputLines.LineTooLongException | InputLines.EncodingException cause) {
-                throw new InvalidInputException("Invalid password: " + cause.getMessage(), cause);
-            }
+            return Optional.ofNullable(word);
         }
     }
 
@@ -196,7 +182,9 @@ final class UserCommand extends CommandGroup {
             @Option(
                             names = "--dry-run",
                             description = "List the routes and sessions that would stop, and change nothing.")
-                    boolean dryRun) {
+                    boolean dryRun,
+            @Option(names = "--yes", description = "On a terminal, do not ask before removing a permission.")
+                    boolean yes) {
         Role role = words.role().orElse(null);
         if (everything == (role != null)) {
             throw ClusterException.wrongUsage("Specify the permissions of " + name
@@ -212,6 +200,16 @@ final class UserCommand extends CommandGroup {
                         impact.equals(UserImpact.NONE) ? List.of("No route or session would stop.") : impact.lines());
             }
             UserImpact impact = role == null ? UserImpact.NONE : impactOf(api, name, Optional.of(role));
+            List<String> lost = role == null
+                    ? List.of()
+                    : LostPermissions.of(api.send(UserEndpoints.GET.call(name)).role(), role);
+            String loss =
+                    "The role replaces all permissions, so user " + name + " loses: " + String.join("; ", lost) + ".";
+            if (!lost.isEmpty() && !yes && remote.confirmation().canAsk()) {
+                remote.confirmation().require(String.join(" ", followedBy(List.of(loss), impact)));
+            } else if (!lost.isEmpty() && !yes) {
+                Output.stderr().printNotice(loss);
+            }
             JsonNode reply = api.json(
                     role == null
                             ? UserEndpoints.DELETE_ROLE.call(name)
@@ -266,10 +264,14 @@ final class UserCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             UserImpact impact = impactOf(api, name, Optional.empty());
             if (!yes) {
-                throw ClusterException.wrongUsage("User " + name + " has "
-                        + connections(api.send(UserEndpoints.GET.call(name))) + ". "
-                        + impact.lines().stream().map(line -> line + " ").collect(Collectors.joining())
-                        + "Add --yes to delete the user");
+                remote.confirmation()
+                        .require(
+                                "User " + name + " has " + connections(api.send(UserEndpoints.GET.call(name))) + "."
+                                        + impact.lines().stream()
+                                                .map(line -> " " + line)
+                                                .collect(Collectors.joining()),
+                                "Add --yes to delete the user",
+                                "Delete the user?");
             }
             UsersView.Row user = api.send(UserEndpoints.DELETE.call(name));
             return say(

@@ -29,9 +29,12 @@ public final class SchemaDefinitionFile {
         return KINDS_BY_EXTENSION.get(name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
     }
 
-    /// Drops trailing blank lines, so that they do not make a different version.
     public static String read(Path file) {
-        String text = TextFiles.read(file, SchemaRequest.TEXT_BYTES_MAX);
+        return trim(TextFiles.read(file, SchemaRequest.TEXT_BYTES_MAX));
+    }
+
+    /// Drops trailing blank lines, so that they do not make a different version.
+    public static String trim(String text) {
         int lastLineEnd = text.indexOf('\n', text.stripTrailing().length());
         return lastLineEnd < 0 ? text : text.substring(0, lastLineEnd + 1);
     }

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +32,7 @@ final class CliReference {
             | Size | `4096`, `500KB`, `10gb`, `1.5GiB` | `KB` is 1,000 bytes and `KiB` is 1,024. For `--node-memory`, both are 1,024. |
             | Time | `15m` (ago), `18:00`, `2026-12-24`, `2026-12-24 18:00:00`, `2026-12-24T18:00:00Z` | Local time unless it has an offset. |
 
+            `-` is standard input or output, for a password and for files other than configuration.
             Put `--` before an argument that starts with a dash. Control characters in output are shown as escapes such as
             `\\n` and `\\x1b`. Payloads written to a pipe or file, and the values in JSON, are unchanged.
             """;
@@ -43,6 +45,7 @@ final class CliReference {
     static String render() {
         CliReference reference = new CliReference();
         reference.addCommonOptions();
+        reference.addAliases();
         reference.addExitCodes();
         reference.addIndex();
         subcommands(reference.program).forEach(command -> reference.addCommand(command, "##"));
@@ -56,7 +59,7 @@ final class CliReference {
     }
 
     private static Stream<CommandSpec> subcommands(CommandSpec command) {
-        return command.subcommands().values().stream().map(CommandLine::getCommandSpec);
+        return command.subcommands().values().stream().distinct().map(CommandLine::getCommandSpec);
     }
 
     private void addCommonOptions() {
@@ -77,6 +80,20 @@ final class CliReference {
                 .filter(command -> command.findOption(option) == null)
                 .map(command -> "`" + name(command) + "`")
                 .collect(Collectors.joining(", "));
+    }
+
+    private void addAliases() {
+        paragraph("## Aliases");
+        paragraph("Common options may precede the command. A noun in the plural lists: `stations`."
+                + " The names in each line are interchangeable:");
+        paragraph(Stream.concat(
+                        Stream.concat(Aliases.VERBS.stream(), Aliases.OPTIONS.stream()),
+                        subcommands(program)
+                                .map(command -> Stream.concat(Stream.of(command.name()), Aliases.of(command).stream())
+                                        .toList())
+                                .filter(names -> names.size() > 1))
+                .map(names -> "- `" + String.join("`, `", names) + "`")
+                .collect(Collectors.joining("\n")));
     }
 
     private void addExitCodes() {
@@ -123,14 +140,20 @@ final class CliReference {
         if (arguments.isEmpty()) {
             return;
         }
-        paragraph("| Argument or option | Description | Default |\n| --- | --- | --- |");
+        List<List<String>> rows = new ArrayList<>();
         for (ArgSpec argument : arguments) {
             String label = argument instanceof OptionSpec option ? CommandHelp.label(option) : argument.paramLabel();
             Matcher description =
                     DEFAULT.matcher(String.join(" ", argument.description()).replace("%%", "%"));
             String defaultValue = description.find() ? description.group(1) : "";
-            row("`" + label + "`", markdown(description.replaceFirst("")), markdown(defaultValue));
+            rows.add(List.of("`" + label + "`", markdown(description.replaceFirst("")), markdown(defaultValue)));
         }
+        boolean hasDefaults = rows.stream().anyMatch(cells -> !cells.getLast().isEmpty());
+        paragraph(
+                hasDefaults
+                        ? "| Argument or option | Description | Default |\n| --- | --- | --- |"
+                        : "| Argument or option | Description |\n| --- | --- |");
+        rows.forEach(cells -> row(cells.subList(0, hasDefaults ? 3 : 2).toArray(String[]::new)));
     }
 
     private static String name(CommandSpec command) {

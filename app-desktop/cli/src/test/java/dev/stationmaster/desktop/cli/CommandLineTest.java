@@ -181,7 +181,7 @@ class CommandLineTest {
         String data = " --data " + directory;
         assertThat(run("station purge x" + data)).isEqualTo(2);
         assertThat(run("dls drop 1 2" + data)).isEqualTo(2);
-        assertThat(run("dls drop 1 2 --dry-run" + data)).isZero();
+
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .contains("2 dead letters")
                 .contains("--yes");
@@ -227,9 +227,10 @@ class CommandLineTest {
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("sample-payments", "Add --yes");
     }
 
-    @Test
-    void theVersionIsThatOfTheBuild() {
-        assertThat(run("--version")).isZero();
+    @ParameterizedTest
+    @ValueSource(strings = {"--version", "version", "station ls -V"})
+    void theVersionIsThatOfTheBuild(String command) {
+        assertThat(run(command)).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8).strip()).matches("Stationmaster \\d+\\.\\d+\\.\\d+[^$]*");
     }
 

@@ -38,6 +38,16 @@ class ConsoleOptionsTest {
     }
 
     @Test
+    void globalOptionsOpenTheConsoleOnlyWithoutACommand() {
+        for (String line : List.of("--data a", "--user ada --api b", "--cluster=c", "--data status")) {
+            assertThat(ConsoleOptions.opensConsole(line.split(" "))).as(line).isTrue();
+        }
+        for (String line : List.of("--data a status", "--api=b --json station ls", "--data a --help", "--json")) {
+            assertThat(ConsoleOptions.opensConsole(line.split(" "))).as(line).isFalse();
+        }
+    }
+
+    @Test
     void quitStandsAlone() {
         assertThatThrownBy(() -> ConsoleOptions.parse(List.of("--quit", "--data", "a")))
                 .hasMessageContaining("--quit cannot be combined");

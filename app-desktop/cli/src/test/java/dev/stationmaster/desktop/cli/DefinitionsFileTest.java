@@ -43,7 +43,18 @@ class DefinitionsFileTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"age=7d, message_age_sec, 604800", "7d, message_age_sec, 604800", "10kB, bytes, 10000"})
+    void aRetentionIsWrittenAsOnTheCommandLine(String text, String type, long value) throws IOException {
+        Path file = Files.writeString(folder.resolve("a.json"), "{\"stations\": [{\"retention\": \"" + text + "\"}]}");
+
+        assertThat(DefinitionsFile.toTree(DefinitionsFile.read(file).build().definitions()))
+                .hasToString("{\"stations\":[{\"retentionType\":\"%s\",\"retentionValue\":%d}]}", type, value);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            {"stations": [{"retention": "10M"}]}   | Invalid retention '10M'
+            {"stations": [{"retention": 3600}]}    | Invalid retention '3600'
             {"stations": [{"partition": 2}]}       | unknown field stations[0].partition (expected one of:
             {"stations": [{"partitions": 1.5}]}    | stations[0].partitions in line 1 (expected: an integer)
             {"users": [{"kind": "admin"}]}         | (expected: root, management, application)

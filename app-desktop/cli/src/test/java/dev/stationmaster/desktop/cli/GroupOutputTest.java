@@ -1,18 +1,23 @@
 package dev.stationmaster.desktop.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stationmaster.desktop.i18n.GroupAdvice;
 import dev.stationmaster.desktop.i18n.GroupWords;
+import dev.stationmaster.desktop.i18n.StationName;
+import dev.stationmaster.engine.contract.QueueName;
 import dev.stationmaster.gateway.contract.CatchUp;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.Diagnosis.Kind;
 import dev.stationmaster.gateway.contract.GroupLedger;
+import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.RemovalCounts;
 import dev.stationmaster.gateway.contract.UnreadExpiry;
 import dev.stationmaster.gateway.contract.UnreadRemovals;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -112,6 +117,66 @@ class GroupOutputTest {
                 .build();
 
         assertThat(info(view)).contains("Ledger: Not available").doesNotContain("offered", "Keep longer");
+    }
+
+    @Test
+    void theConsumersOfAQueueHaveItsNameAndNoAckWait() {
+        GroupsView.Row row = row("jobs-0123456789abcdef", "amqp");
+        GroupsView groups = new GroupsView(List.of(row), 1, 0, 0, 0, 0, List.of());
+        GroupView view = GroupView.builder(row, new GroupView.Settings(30_000, 3, -1, false, null))
+                .build();
+        assertThat(info(view)).contains("Group: amqp", "Ack wait: 30s", "Lag: 0\n");
+
+        StationName.setQueues(List.of(new QueueName(row.station(), "/", "Jobs EU")));
+        try {
+            assertThat(GroupOutput.list(groups, NOW).get(1))
+                    .startsWith("Jobs EU ")
+                    .doesNotContain("amqp");
+            assertThat(info(view))
+                    .contains("Group: consumers of AMQP queue Jobs EU")
+                    .doesNotContain("Ack wait");
+            assertThat(GroupArgument.locate(groups, "Jobs EU", ""))
+                    .isEqualTo(new GroupReset.Name(row.station(), "amqp"));
+        } finally {
+            StationName.setQueues(List.of());
+        }
+    }
+
+    @Test
+    void aStationIsInferredOnlyForAGroupThatIsKnownToBeUnique() {
+        List<GroupsView.Row> rows = List.of(row("a", "billing"), row("a", "audit"), row("b", "audit"));
+        GroupsView all = new GroupsView(rows, 3, 0, 0, 0, 0, List.of());
+
+        assertThat(GroupArgument.locate(all, "billing", "")).isEqualTo(new GroupReset.Name("a", "billing"));
+        assertThatThrownBy(() -> GroupArgument.locate(all, "audit", "")).hasMessageEndingWith("one of: a, b");
+        assertThatThrownBy(() -> GroupArgument.locate(all, "biling", "")).hasMessageEndingWith("mean 'billing'?");
+        assertThatThrownBy(() -> GroupArgument.locate(new GroupsView(rows, 3, 0, 0, 0, 0, List.of("c")), "billing", ""))
+                .hasMessageContaining("incomplete");
+    }
+
+    @Test
+    void pastConnectionsOfAMemberShareOneAlignedRow() {
+        GroupView.Member gone =
+                new GroupView.Member("stationmaster-cli", "java", 1, false, null, null, 0, null, 0, 0, null);
+        GroupView view = new GroupView(
+                row("orders", "billing"),
+                new GroupView.Settings(30_000, 3, -1, false, null),
+                List.of(),
+                Collections.nCopies(5, gone),
+                List.of(),
+                0,
+                List.of());
+
+        List<String> lines = GroupOutput.info(view, new Remote(), NOW);
+
+        assertThat(lines.getLast()).startsWith("stationmaster-cli (5 disconnected)");
+        assertThat(lines.get(lines.size() - 2).indexOf("CLIENT"))
+                .isEqualTo(lines.getLast().indexOf("java"));
+    }
+
+    private static GroupsView.Row row(String station, String group) {
+        return new GroupsView.Row(
+                station, group, 1, 0, 0, 0, null, 0.0, null, null, null, 0L, Diagnosis.of(Kind.IDLE), List.of());
     }
 
     private static String info(GroupView view) {

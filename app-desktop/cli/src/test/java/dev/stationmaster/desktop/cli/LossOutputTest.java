@@ -36,16 +36,17 @@ class LossOutputTest {
     void definitionsThatDeleteMessagesNeedAConfirmation() {
         MessageLoss loss = new MessageLoss("orders", 90, true, 0, 0L, List.of(), 0);
         assertThatThrownBy(() -> DefinitionsCommand.requireNoLoss(
-                        Changes.builder(RETENTION).losses(List.of(loss)).build()))
+                        Changes.builder(RETENTION).losses(List.of(loss)).build(), Confirmation.of(true)))
                 .hasMessageContainingAll("90 stored messages of orders are permanently deleted", "--yes");
         assertThatNoException()
                 .isThrownBy(() -> DefinitionsCommand.requireNoLoss(
-                        Changes.builder(RETENTION).build()));
+                        Changes.builder(RETENTION).build(), Confirmation.of(true)));
     }
 
     @Test
     void anyNewRetentionNeedsAConfirmationIfTheGatewayDoesNotCount() {
-        assertThatThrownBy(() -> DefinitionsCommand.requireNoLoss(new Changes(RETENTION, List.of())))
+        assertThatThrownBy(() ->
+                        DefinitionsCommand.requireNoLoss(new Changes(RETENTION, List.of()), Confirmation.of(true)))
                 .hasMessageContainingAll("orders may lose messages", "--yes");
     }
 }

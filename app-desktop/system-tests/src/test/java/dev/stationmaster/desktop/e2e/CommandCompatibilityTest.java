@@ -33,11 +33,4 @@ class CommandCompatibilityTest {
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.out()).contains("cannot be combined");
     }
-
-    @Test
-    void dryRunOfADropPrintsItsIdsAsJson() {
-        Product.Result result = cluster.run("dls", "drop", "7", "9", "--dry-run");
-        assertThat(result.exit()).isZero();
-        assertThat(result.out()).isEqualToIgnoringNewLines("{\"ids\":[7,9]}");
-    }
 }

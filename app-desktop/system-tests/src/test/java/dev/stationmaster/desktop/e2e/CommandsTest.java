@@ -286,7 +286,7 @@ class CommandsTest {
 
     private static String output(String line, Product.Result result) {
         assertThat(result.exit()).as(line + "\n" + result.err()).isZero();
-        assertThat(result.err()).isEmpty();
+        assertThat(result.err().lines()).allMatch(notice -> notice.contains("did not exist and was created"));
         return result.out().strip();
     }
 }

@@ -42,8 +42,11 @@ abstract class ManualHosts {
         return output;
     }
 
+    /// With the password that an operator types at the prompts.
     static String block(String text) {
-        return ManualPage.codeBlock("deployment.md", text);
+        return ManualPage.codeBlock("deployment.md", text)
+                .replace("--tls-ca cluster/clients/ca.pem", "--tls-ca cluster/clients/ca.pem --password -")
+                .replace("--password -", "--password 'correct horse'");
     }
 
     void awaitHealthy() {

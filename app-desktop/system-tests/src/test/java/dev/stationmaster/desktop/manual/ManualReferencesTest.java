@@ -151,7 +151,7 @@ class ManualReferencesTest {
                 .isEmpty();
         assertThat(COMMANDS.problemInLine("echo 1 | stationmaster produce a --times 2"))
                 .isPresent();
-        assertThat(COMMANDS.problemInLine("stationmaster group info billing")).isPresent();
+        assertThat(COMMANDS.problemInLine("stationmaster group info")).isPresent();
         assertThat(COMMANDS.problemInMention("group rewind")).isPresent();
         assertThat(COMMANDS.problemInMention("stationmaster up --node 3")).isPresent();
     }

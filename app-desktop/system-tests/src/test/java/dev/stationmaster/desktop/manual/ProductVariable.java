@@ -12,6 +12,7 @@ public enum ProductVariable {
             "STATIONMASTER_PASSWORD STATIONMASTER_TOKEN STATIONMASTER_POSTGRES",
             "",
             "`--password`, `--token` and `--postgres`, kept out of the process list",
+            "CommandMistakesTest.thePasswordComesFromTheEnvironment",
             "ClusterVariablesTest.aStartUsesTheVariablesAndALaterOneTreatsEmptyOnesAsUnset",
             "ClusterVariablesTest.hostsInitTakesTheDatabaseFromVariables"),
     FIRST_PASSWORD(
