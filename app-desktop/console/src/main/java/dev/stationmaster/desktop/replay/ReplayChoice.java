@@ -2,7 +2,6 @@ package dev.stationmaster.desktop.replay;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
 import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
@@ -71,7 +70,7 @@ record ReplayChoice(Kind kind, String station, String group) {
         return switch (kind) {
             case FAILED_GROUPS -> t("replay.to.failed");
             case MOVE_BACK -> t("replay.to.back");
-            case GROUP -> ConsumersLabel.inText(t("replay.to.group", GroupLabel.of(group)));
+            case GROUP -> GroupLabel.inText(t("replay.to.group", GroupLabel.of(group)));
             case ALL_GROUPS -> station.isEmpty() ? t("replay.to.own") : t("replay.to.all", StationName.of(station));
             case STATION -> t("replay.to.station");
             case TOPIC -> t("replay.to.topic");

@@ -2,7 +2,7 @@ package dev.stationmaster.desktop.replay;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
@@ -28,7 +28,7 @@ record ResendPreview(String text, String warning, boolean needsKey, String conte
 
     /// @param note of a replay's dry run, which begins with the verb of its command
     static ResendPreview ofReplay(String note) {
-        return new ResendPreview(ConsumersLabel.inText(note).replaceFirst("^(Replay|Move) ", "Resend "), "", false);
+        return new ResendPreview(GroupLabel.inText(note).replaceFirst("^(Replay|Move) ", "Resend "), "", false);
     }
 
     /// Blocks for a dry run.
@@ -67,7 +67,7 @@ record ResendPreview(String text, String warning, boolean needsKey, String conte
         return t(
                 groups.isEmpty() ? "dead.move.readers.none" : "dead.move.readers",
                 StationName.of(station),
-                ConsumersLabel.ofAll(groups));
+                GroupLabel.ofAllConsumers(groups));
     }
 
     private static String summary(ResendPlacement placement, String checked) {

@@ -58,7 +58,7 @@ public final class StationName {
         String station = event.about().station();
         String group = event.about().group();
         String text = station == null ? event.text() : event.text().replace(station, queueLabel(station));
-        return ConsumersLabel.inText(group == null ? text : text.replace(group, GroupLabel.of(group)));
+        return GroupLabel.inText(group == null ? text : text.replace(group, GroupLabel.of(group)));
     }
 
     /// A text of the gateway, with each hashed name of a known AMQP queue, MQTT client or share replaced by its label.

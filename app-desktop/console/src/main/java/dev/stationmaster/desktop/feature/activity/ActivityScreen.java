@@ -10,7 +10,7 @@ import dev.stationmaster.desktop.control.PageHead;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.WrappedColumn;
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
@@ -106,7 +106,7 @@ public final class ActivityScreen implements Screen {
                         Tables.text(t("activity.column.user"), 130, ActivityView.Entry::user, "muted"),
                         Tables.text(t("activity.column.address"), 130, ActivityView.Entry::address, "mono")));
         WrappedColumn.addTo(
-                changes, t("activity.column.what"), 540, entry -> ConsumersLabel.inText(entry.message()), _ -> null);
+                changes, t("activity.column.what"), 540, entry -> GroupLabel.inText(entry.message()), _ -> null);
         // Wide enough for a time with its date.
         since.setMinWidth(170);
         changes.getColumns().getFirst().setMinWidth(170);

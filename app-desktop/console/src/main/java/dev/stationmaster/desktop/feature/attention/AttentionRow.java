@@ -6,7 +6,7 @@ import dev.stationmaster.desktop.control.Severity;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.control.WrappingRow;
 import dev.stationmaster.desktop.feature.attention.Remedies.Remedy;
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.geometry.Insets;
@@ -58,8 +58,8 @@ final class AttentionRow extends HBox {
     }
 
     void show(String titleText, String detailText) {
-        title.setText(VisibleText.line(ConsumersLabel.inText(titleText)));
-        detail.setText(VisibleText.line(ConsumersLabel.inText(detailText)));
+        title.setText(VisibleText.line(GroupLabel.inText(titleText)));
+        detail.setText(VisibleText.line(GroupLabel.inText(detailText)));
         buttons.forEach(button -> button.setAccessibleText(button.getText() + ": " + title.getText()));
     }
 

@@ -9,7 +9,6 @@ import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.CauseKey;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.Row;
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
@@ -107,7 +106,7 @@ final class LetterColumns {
     }
 
     private static String groups(List<String> groups) {
-        return groups.isEmpty() ? t("dead.before") : ConsumersLabel.ofAll(groups);
+        return groups.isEmpty() ? t("dead.before") : GroupLabel.ofAllConsumers(groups);
     }
 
     private static void name(DeadLettersModel model, CausesChart chart, TableCell<Row, Row> cell, Row row) {

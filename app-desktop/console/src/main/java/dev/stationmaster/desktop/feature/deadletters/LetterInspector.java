@@ -10,7 +10,6 @@ import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.TabStrip;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.control.WrappingRow;
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.ResendText;
@@ -144,7 +143,7 @@ final class LetterInspector {
                         pair(t("dead.why"), why(now)),
                         pair(
                                 t("dead.groups"),
-                                now.groups().isEmpty() ? t("dead.before") : ConsumersLabel.ofAll(now.groups())),
+                                now.groups().isEmpty() ? t("dead.before") : GroupLabel.ofAllConsumers(now.groups())),
                         pair(
                                 t("dead.deliveries"),
                                 now.deliveries() == null ? Figures.UNKNOWN : String.valueOf(now.deliveries())),
@@ -164,7 +163,7 @@ final class LetterInspector {
                                 at(delivery.atMillis()),
                                 t(
                                         "dead.trail",
-                                        ConsumersLabel.of(delivery.group()),
+                                        GroupLabel.ofConsumers(delivery.group()),
                                         delivery.client().isEmpty()
                                                 ? Figures.UNKNOWN
                                                 : StationName.inText(delivery.client()),

@@ -4,7 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.SummaryBanner;
 import dev.stationmaster.desktop.i18n.AttentionText;
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.shell.ShellModel;
@@ -41,7 +41,7 @@ final class LettersSummary {
                     .filter(item -> model.station().isEmpty() || item.station().equals(model.station()))
                     .findFirst()
                     .ifPresent(item -> rest.add(
-                            ConsumersLabel.inText(AttentionText.title(item)).replaceFirst("\\.?$", ".")));
+                            GroupLabel.inText(AttentionText.title(item)).replaceFirst("\\.?$", ".")));
         } else {
             int shown = board.view().deadLetters().size();
             lead = stored > shown

@@ -13,7 +13,6 @@ import dev.stationmaster.desktop.control.PayloadSchemas;
 import dev.stationmaster.desktop.control.PayloadView;
 import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.TabStrip;
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
 import dev.stationmaster.desktop.i18n.DispositionText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupLabel;
@@ -273,7 +272,7 @@ final class MessageInspector {
                     .add(step(
                             DeliveryMarks.glyph(group.dispositionOrState()),
                             DeliveryMarks.tone(group.dispositionOrState()),
-                            ConsumersLabel.of(group.group()),
+                            GroupLabel.ofConsumers(group.group()),
                             DispositionText.of(group.dispositionOrState())));
         }
         if (message.delivery().isEmpty()) {

@@ -13,7 +13,6 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.VisibleText;
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
 import dev.stationmaster.desktop.i18n.DispositionText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupLabel;
@@ -425,7 +424,7 @@ final class MessagesPane {
                             11,
                             "tone-" + DeliveryMarks.tone(group.dispositionOrState())));
             words.append(words.isEmpty() ? "" : ", ")
-                    .append(ConsumersLabel.of(group.group()))
+                    .append(GroupLabel.ofConsumers(group.group()))
                     .append(' ')
                     .append(DispositionText.of(group.dispositionOrState()));
         }

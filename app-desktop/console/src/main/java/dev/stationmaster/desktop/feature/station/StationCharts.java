@@ -9,7 +9,7 @@ import dev.stationmaster.desktop.control.ChartData.Style;
 import dev.stationmaster.desktop.control.ChartData.Unit;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.LineChart;
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.HistoryCard;
@@ -76,7 +76,7 @@ final class StationCharts {
         rates.show(new ChartData(t("overview.rates"), Unit.PER_SECOND, List.of(in, out), events, snapshot.times()));
         Series total = new Series(t("groups.lag"), Palette.groupToken(groupIndex), snapshot.lag(group), Style.AREA);
         lag.show(new ChartData(
-                group.isEmpty() ? t("overview.lag") : t("overview.lag.of", ConsumersLabel.of(group)),
+                group.isEmpty() ? t("overview.lag") : t("overview.lag.of", GroupLabel.ofConsumers(group)),
                 Unit.MESSAGES,
                 group.isEmpty() ? List.of() : List.of(total),
                 snapshot.groupEvents(group),

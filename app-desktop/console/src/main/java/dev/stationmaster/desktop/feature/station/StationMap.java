@@ -4,7 +4,6 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.RailwayPlan;
 import dev.stationmaster.desktop.i18n.ClientText;
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
@@ -56,7 +55,7 @@ final class StationMap {
             groups.append(groups.isEmpty() ? "" : "; ")
                     .append(t(
                             "map.summary.group",
-                            ConsumersLabel.of(group.name()),
+                            GroupLabel.ofConsumers(group.name()),
                             Figures.count(group.lag()),
                             members(group)));
         }
@@ -222,7 +221,7 @@ final class StationMap {
         String progress = group.lag() == 0 ? t("map.caught") : age + trend(group);
         String unread = UnreadText.mark(group.diagnosis(), nowMillis);
         return new RailwayPlan.Group(
-                ConsumersLabel.of(group.name()),
+                GroupLabel.ofConsumers(group.name()),
                 members(group),
                 t("map.lag", Figures.count(group.lag())),
                 unread.isEmpty() ? progress : unread,

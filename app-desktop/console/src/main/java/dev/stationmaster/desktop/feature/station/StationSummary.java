@@ -4,7 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.SummaryBanner;
 import dev.stationmaster.desktop.i18n.AttentionText;
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.AttentionView;
 import java.util.List;
@@ -33,8 +33,8 @@ final class StationSummary {
         if (!problems.isEmpty()) {
             AttentionView.Item worst = problems.getFirst();
             return new SummaryBanner.Sentence(
-                    ConsumersLabel.inText(AttentionText.title(worst)).replaceFirst("\\.?$", "."),
-                    ConsumersLabel.inText(AttentionText.detail(worst, nowMillis)),
+                    GroupLabel.inText(AttentionText.title(worst)).replaceFirst("\\.?$", "."),
+                    GroupLabel.inText(AttentionText.detail(worst, nowMillis)),
                     worst.severity().equals(AttentionView.CRITICAL) ? "bad" : "warn");
         }
         String name = StationName.of(station);

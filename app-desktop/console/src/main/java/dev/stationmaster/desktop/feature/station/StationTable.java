@@ -3,7 +3,7 @@ package dev.stationmaster.desktop.feature.station;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Facts;
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.i18n.UnreadText;
@@ -73,7 +73,7 @@ final class StationTable {
             Long oldest = group.oldestUnsettledMillis();
             lines.add(new Line(
                     t("map.table.group"),
-                    ConsumersLabel.of(group.name()),
+                    GroupLabel.ofConsumers(group.name()),
                     Stream.of(
                                     StationMap.members(group),
                                     StationMap.protocols(group),
