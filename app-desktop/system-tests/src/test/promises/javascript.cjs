@@ -155,7 +155,7 @@ promise("sdk 15", async (t) => {
 promise("sdk 16", async (t) => {
   const dlsStation = t.name("letters");
   await (await t.sdk()).station({ name: t.name(), dlsStation });
-  eq((await t.stream(dlsStation)).config.max_age, 3600e9, "its retention");
+  eq((await t.stream(dlsStation)).config.max_age, 604800e9, "its retention");
 });
 
 promise("sdk 17", async (t) => {
@@ -175,7 +175,7 @@ promise("sdk 18", async (t) => {
   const { retentionType, retentionValue, storage, replicas, partitions, idempotencyWindowMillis, dlsPoison, dlsSchemaverse, schema } = settings;
   eq(
     [retentionType, retentionValue, storage, replicas, partitions, idempotencyWindowMillis, dlsPoison, dlsSchemaverse, schema],
-    ["message_age_sec", 3600, "file", 1, 1, 120000, true, true, ""]
+    ["message_age_sec", 604800, "file", 1, 1, 120000, true, true, ""]
   );
 });
 

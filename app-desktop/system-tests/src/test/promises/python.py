@@ -387,7 +387,7 @@ async def _(t):
 async def _(t):
     letters = t.name("letters")
     await (await t.sdk()).station(t.name(), dls_station=letters)
-    eq((await t.stream(letters))["config"]["max_age"], 3600 * 10**9, "its retention")
+    eq((await t.stream(letters))["config"]["max_age"], 604800 * 10**9, "its retention")
 
 
 @promise("sdk 17")
@@ -406,7 +406,7 @@ async def _(t):
     producer = await memphis.producer(name, "Shop")
     settings = (await Http.ask("GET", f"/api/console/stations/{name}"))["settings"]
     seen = [settings[key] for key in ("retentionType", "retentionValue", "storage", "replicas", "partitions", "idempotencyWindowMillis")]
-    eq(seen, ["message_age_sec", 3600, "file", 1, 1, 120000], "the default station")
+    eq(seen, ["message_age_sec", 604800, "file", 1, 1, 120000], "the default station")
     headers = Headers()
     headers.add("Trace-Id", "aBc")
     await producer.produce(bytearray(b"x"), headers=headers)

@@ -42,10 +42,10 @@ class StationSettingsTest {
     void stationDefaultsAreChangedOneByOne() {
         String path = "console/station-defaults";
         assertThat(defaults(ask("GET", path, "")))
-                .isEqualTo(new StationDefaultsView("message_age_sec", 3600, 1, false, false));
+                .isEqualTo(new StationDefaultsView("message_age_sec", 604_800, 1, false, false));
 
         assertThat(defaults(ask("POST", path, "{\"replicas\":3}")))
-                .isEqualTo(new StationDefaultsView("message_age_sec", 3600, 3, false, true));
+                .isEqualTo(new StationDefaultsView("message_age_sec", 604_800, 3, false, true));
         ask("POST", path, "{\"retentionType\":\"bytes\",\"retentionValue\":5000}");
 
         assertThat(defaults(ask("GET", path, ""))).isEqualTo(new StationDefaultsView("bytes", 5000, 3, true, true));

@@ -15,7 +15,14 @@ public record StationDefaults(String retentionType, long retentionValue, int rep
     /// Setting: the number of replicas.
     public static final String REPLICAS = "station_default_replicas";
 
-    public static final StationDefaults BUILT_IN = new StationDefaults("message_age_sec", 3600, 1);
+    /// Setting: the retention that was built in when the cluster was created, as `TYPE=VALUE`. It applies unless
+    /// [#RETENTION] is set. Without it, the retention is that of [#BUILT_IN].
+    public static final String ORIGINAL_RETENTION = "station_original_retention";
+
+    /// The [#ORIGINAL_RETENTION] of the clusters of releases up to 0.5.0.
+    public static final String LEGACY_RETENTION = "message_age_sec=3600";
+
+    public static final StationDefaults BUILT_IN = new StationDefaults("message_age_sec", 7 * 24 * 3600, 1);
 
     private static final Pattern RETENTION_VALUE =
             Pattern.compile("(message_age_sec|messages|bytes)=([1-9][0-9]{0,17})");
@@ -26,9 +33,14 @@ public record StationDefaults(String retentionType, long retentionValue, int rep
                 .filter(value -> value.matches("[135]"))
                 .map(Integer::parseInt)
                 .orElse(BUILT_IN.replicas);
-        Matcher retention = RETENTION_VALUE.matcher(settings.get(RETENTION).orElse(""));
+        Matcher retention = RETENTION_VALUE.matcher(settings.get(RETENTION).orElseGet(() -> originalRetention(settings)));
         return retention.matches()
                 ? new StationDefaults(retention.group(1), Long.parseLong(retention.group(2)), replicas)
                 : new StationDefaults(BUILT_IN.retentionType, BUILT_IN.retentionValue, replicas);
+    }
+
+    /// The value of [#ORIGINAL_RETENTION], also where it is not stored.
+    public static String originalRetention(SettingsStore settings) {
+        return settings.get(ORIGINAL_RETENTION).orElse(BUILT_IN.retentionType + "=" + BUILT_IN.retentionValue);
     }
 }

@@ -163,7 +163,7 @@ public final class ClusterRestore {
                 begin(kind.plural());
                 switch (kind) {
                     case SCHEMA -> metadata.restoreSchemas(document);
-                    case SETTING -> metadata.restoreSettings(document);
+                    case SETTING -> metadata.restoreSettings(document, manifest.wholeCluster() && stations.allWithStreams().isEmpty());
                     case DEAD_LETTER -> restoreDeadLetters();
                     case USER -> {
                         if (manifest.wholeCluster()) {

@@ -58,13 +58,15 @@ public final class MetadataTransfer {
         Map<String, Map<String, String>> stationSettings = new HashMap<>();
         stations.forEach(
                 station -> stationSettings.put(station.name(), only(settings, RecordingSettings.keys(station.name()))));
+        Map<String, String> clusterSettings = new HashMap<>(only(settings, SETTINGS));
+        clusterSettings.put(StationDefaults.ORIGINAL_RETENTION, StationDefaults.originalRetention(stores.settings()));
         return new BackupMetadata(
                 stores.schemas().all(),
                 users.all().stream()
                         .filter(user -> user.type() != User.UserType.ROOT)
                         .toList(),
                 tags,
-                only(settings, SETTINGS),
+                clusterSettings,
                 stationSettings,
                 notifier.exportWebhooks(),
                 notifier.slack().settings().orElse(null),
@@ -82,9 +84,17 @@ public final class MetadataTransfer {
         restoreTags(metadata, TagStore.Kind.SCHEMA);
     }
 
-    void restoreSettings(BackupMetadata metadata) {
-        metadata.settings().forEach(stores.settings()::put);
-        metadata.stationSettings().values().forEach(settings -> settings.forEach(stores.settings()::put));
+    /// @param replacesCluster whether a whole cluster is restored into one without stations. Any other cluster keeps
+    ///     the retention that it was created with.
+    void restoreSettings(BackupMetadata metadata, boolean replacesCluster) {
+        Map<String, String> settings = new HashMap<>(metadata.settings());
+        if (replacesCluster) {
+            settings.putIfAbsent(StationDefaults.ORIGINAL_RETENTION, StationDefaults.LEGACY_RETENTION);
+        } else {
+            settings.remove(StationDefaults.ORIGINAL_RETENTION);
+        }
+        settings.forEach(stores.settings()::put);
+        metadata.stationSettings().values().forEach(ofStation -> ofStation.forEach(stores.settings()::put));
     }
 
     /// An existing user is kept.

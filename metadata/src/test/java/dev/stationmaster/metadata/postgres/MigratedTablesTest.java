@@ -9,6 +9,7 @@ import dev.stationmaster.metadata.JobStore;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.ResendAttemptStore;
+import dev.stationmaster.metadata.StationDefaults;
 import dev.stationmaster.metadata.TestDatabase;
 import dev.stationmaster.metadata.postgres.migration.Migrations;
 import dev.stationmaster.testing.StartsProcesses;
@@ -58,6 +59,33 @@ class MigratedTablesTest {
             stores.deadLetters().removeDroppedBefore(Instant.EPOCH);
             assertThat(column(database, "select change from dead_letter_counts"))
                     .containsExactly("3");
+        }
+    }
+
+    @Test
+    void aNewClusterKeepsMessagesForSevenDays() {
+        MetadataConfig database = TestDatabase.createEmpty();
+        MetadataStores.migrate(database);
+
+        try (MetadataStores stores = MetadataStores.connect(database)) {
+            assertThat(StationDefaults.of(stores.settings()).retentionValue()).isEqualTo(604_800);
+        }
+    }
+
+    @Test
+    void anUpgradedClusterKeepsOneHourUnlessItsRetentionWasSet() {
+        MetadataConfig database = TestDatabase.createEmpty();
+        Migrations.runTo(database, 12);
+        execute(database, "insert into users (name, type, password_hash) values ('root', 'root', '')");
+        execute(database, "insert into settings values ('station_default_retention', 'messages=500')");
+
+        MetadataStores.migrate(database);
+
+        try (MetadataStores stores = MetadataStores.connect(database)) {
+            assertThat(StationDefaults.of(stores.settings())).isEqualTo(new StationDefaults("messages", 500, 1));
+            stores.settings().remove(StationDefaults.RETENTION);
+            assertThat(StationDefaults.of(stores.settings()))
+                    .isEqualTo(new StationDefaults("message_age_sec", 3600, 1));
         }
     }
 

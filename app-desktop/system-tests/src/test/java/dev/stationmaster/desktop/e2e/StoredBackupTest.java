@@ -30,6 +30,7 @@ class StoredBackupTest {
             assertThat(report.path("notes").toString())
                     .contains("Replicas change to 1", "without their dead-letter station");
             BackupScene.assertStationRestored(cluster);
+            assertThat(defaultRetention(cluster)).isEqualTo(604_800);
             assertThat(cluster.run("restore", FIXTURE, "--station", BackupScene.STATION)
                             .out())
                     .contains("already exist: station backup-orders", "--station backup-orders --as NEW_NAME");
@@ -62,7 +63,12 @@ class StoredBackupTest {
             succeed(cluster, "restore", FIXTURE);
             BackupScene.assertStationRestored(cluster);
             BackupScene.assertRestRestored(cluster);
+            assertThat(defaultRetention(cluster)).isEqualTo(3600);
         }
         Product.delete(data);
+    }
+
+    private static long defaultRetention(ProcessCluster cluster) {
+        return succeed(cluster, "station", "defaults").path("retentionValue").asLong();
     }
 }

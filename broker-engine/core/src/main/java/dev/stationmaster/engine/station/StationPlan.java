@@ -10,6 +10,7 @@ import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamConfig.Discard;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.engine.stream.StreamConfig.Storage;
+import dev.stationmaster.metadata.StationDefaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,10 @@ public final class StationPlan {
 
     /// The settings of a station that nobody created by hand, with the built-in defaults.
     public static StationRef.Settings automatic() {
-        return automatic("message_age_sec", 3600, 1);
+        return automatic(
+                StationDefaults.BUILT_IN.retentionType(),
+                StationDefaults.BUILT_IN.retentionValue(),
+                StationDefaults.BUILT_IN.replicas());
     }
 
     /// The same with the cluster's defaults.

@@ -51,7 +51,7 @@ class ClientRequestsTest {
                         + "\"partitions_update\":{\"partitions_list\":[1]},\"schemaverse_to_dls\":true,"
                         + "\"send_notification\":false,\"station_version\":2,"
                         + "\"station_partitions_first_functions\":{},\"error\":\"\"}");
-        assertThat(world.stations.get("orders.x").settings().retentionValue()).isEqualTo(3600);
+        assertThat(world.stations.get("orders.x").settings().retentionValue()).isEqualTo(604_800);
         await().until(() -> world.stores.producers().ofStation("orders.x", 10).size() == 1);
         var row = world.stores.producers().ofStation("orders.x", 10).getFirst().client();
         assertThat(row.name()).isEqualTo("p1");

@@ -19,7 +19,7 @@ import org.flywaydb.core.internal.exception.FlywayMigrateException;
 /// Brings a database to the schema of this version.
 public final class Migrations {
     /// Number of the newest file. A test holds it against the files.
-    public static final int VERSION = 14;
+    public static final int VERSION = 15;
 
     /// Flyway's table, in which the schema's version is read.
     public static final String HISTORY = "stationmaster_schema_history";
