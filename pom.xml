@@ -28,6 +28,7 @@
     <module>app-desktop/supervisor</module>
     <module>app-desktop/cli</module>
     <module>app-desktop/console</module>
+    <module>app-desktop/junit</module>
     <module>app-desktop/benchmarks</module>
     <module>app-desktop/system-tests</module>
   </modules>

@@ -11,10 +11,11 @@ all_modules() {
   sed -n 's,.*<module>\(.*\)</module>.*,\1,p' "$home/pom.xml"
 }
 
-# The modules that are shipped.
+# The modules on the application's class path.
 product_modules() {
   for module in $(all_modules); do
-    if [ "$module" != .ci/tests ] && [ -d "$home/$module/src/main" ]; then echo "$module"; fi
+    case $module in .ci/tests | app-desktop/junit) continue ;; esac
+    if [ -d "$home/$module/src/main" ]; then echo "$module"; fi
   done
 }
 
@@ -57,7 +58,7 @@ libraries_are_gone() {
 }
 
 tests_are_stale() (
-  set -- "$home/target/run.args" "$home/.ci/tests/src"
+  set -- "$home/target/run.args" "$home/.ci/tests/src" "$home/app-desktop/junit/src"
   for module in $(all_modules); do
     set -- "$@" "$home/$module/pom.xml" "$home/$module/src/test/java" "$home/$module/src/test/resources"
   done

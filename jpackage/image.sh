@@ -16,7 +16,7 @@ fi
 build_jars() {
   find_maven
   rm -rf app-desktop/console/target/libraries
-  "$maven" -q -B -ntp --projects :app-desktop --also-make -Dmaven.test.skip -DskipTests package dependency:copy-dependencies \
+  "$maven" -q -B -ntp --projects :app-desktop,:stationmaster-junit --also-make -Dmaven.test.skip -DskipTests package dependency:copy-dependencies \
     -DincludeScope=runtime -DexcludeGroupIds=dev.stationmaster -DoutputDirectory=target/libraries \
     -Dmdep.stripVersion=true -Dmdep.prependGroupId=true \
     "-Drelease.commit=$(git rev-parse --short=8 HEAD 2>/dev/null)" "-Drelease.built=$(date -u +%Y-%m-%dT%H:%M:%SZ)"
@@ -98,6 +98,7 @@ build_image() {
 copy_examples() {
   cp -R docs/examples "$app"
   find "$app/examples" -type d \( -name target -o -name node_modules -o -name '.*' -o -name __pycache__ \) -prune -exec rm -rf {} +
+  cp app-desktop/junit/target/stationmaster-junit.jar "$app/examples"
 }
 
 # The generator reads JSON with the image's Jackson.

@@ -18,6 +18,13 @@
       <version>5.14.4</version>
       <scope>test</scope>
     </dependency>
+    <!-- Not in Maven Central: install it as "Integration tests" in the manual describes. -->
+    <dependency>
+      <groupId>dev.stationmaster</groupId>
+      <artifactId>stationmaster-junit</artifactId>
+      <version>0.6.0-SNAPSHOT</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.nats</groupId>
       <artifactId>jnats</artifactId>

@@ -24,13 +24,13 @@ public final class Checkout {
         return ROOT.resolve(relative);
     }
 
-    /// The main Java sources of all modules below a top-level directory.
+    /// The application's main Java sources in all modules below a top-level directory.
     public static List<Path> mainSources(String directory) throws IOException {
         List<Path> sources = new ArrayList<>();
         Files.walkFileTree(path(directory), new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
-                boolean isExcluded = path.endsWith("target") || path.endsWith("src/test");
+                boolean isExcluded = path.endsWith("target") || path.endsWith("src/test") || path.endsWith("app-desktop/junit");
                 return isExcluded ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
             }
 

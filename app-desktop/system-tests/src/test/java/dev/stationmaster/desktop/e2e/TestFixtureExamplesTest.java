@@ -21,12 +21,18 @@ import org.junit.jupiter.api.io.TempDir;
 @StartsProcesses
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class TestFixtureExamplesTest {
+    private static final String INSTALL_EXTENSION = """
+            (cd "$3"; mvn -q -B -ntp -pl :stationmaster-junit package)
+            mvn -q -B -ntp org.apache.maven.plugins:maven-install-plugin:3.1.4:install-file \\
+              "-Dfile=$3/app-desktop/junit/target/stationmaster-junit.jar"
+            """;
+
     @TempDir
     Path directory;
 
     @Test
     void theJunitExamplePasses() throws IOException {
-        assertThat(run(Checkout.path("docs/examples/junit/"), "STATIONMASTER_BIN= mvn -B -ntp test"))
+        assertThat(run(Checkout.path("docs/examples/junit/"), INSTALL_EXTENSION + "STATIONMASTER_BIN= mvn -B -ntp test"))
                 .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
     }
 
@@ -48,7 +54,7 @@ class TestFixtureExamplesTest {
 
         Product.Result result = Product.run(
                 Duration.ofMinutes(14),
-                List.of("sh", "-ec", setup + script, "sh", example.toString(), directory.toString()));
+                List.of("sh", "-ec", setup + script, "sh", example.toString(), directory.toString(), Checkout.root().toString()));
 
         assertThat(result.exit()).as("%s%s", result.out(), result.err()).isZero();
         assertThat(temporary).isDirectoryNotContaining("glob:**/stationmaster-*");

@@ -264,7 +264,7 @@ public enum ProductVariable {
             Section.OTHER,
             "STATIONMASTER_BIN",
             "`stationmaster`",
-            "the program that the [JUnit and pytest examples](../integration-tests.md) run",
+            "the program that the [JUnit and pytest helpers](../integration-tests.md) run",
             "ClusterVariablesTest.thePytestExampleFindsTheProgram");
 
     enum Section {

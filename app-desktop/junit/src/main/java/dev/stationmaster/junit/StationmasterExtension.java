@@ -1,4 +1,4 @@
-package com.example;
+package dev.stationmaster.junit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -24,9 +24,9 @@ public final class StationmasterExtension implements BeforeAllCallback, AfterAll
             .orElse("stationmaster");
 
     private final List<String> options;
-    private ExtensionContext owner;
-    private Process process;
-    private String readyLine;
+    private volatile @Nullable ExtensionContext owner;
+    private volatile @Nullable Process process;
+    private volatile Map<String, String> environment = Map.of();
 
     /** Takes options of {@code stationmaster up --temporary}, such as {@code "--nodes", "3"}. */
     public StationmasterExtension(String... options) {
@@ -40,22 +40,27 @@ public final class StationmasterExtension implements BeforeAllCallback, AfterAll
         }
         List<String> command = new ArrayList<>(List.of(PROGRAM, "up", "--temporary"));
         command.addAll(options);
-        process = start(new ProcessBuilder(command));
+        Process started = start(new ProcessBuilder(command));
+        process = started;
         owner = context;
-        readyLine = process.inputReader(UTF_8).readLine();
+        String readyLine = started.inputReader(UTF_8).readLine();
         if (readyLine == null || !readyLine.contains("\"event\":\"ready\"")) {
             throw new IllegalStateException("Stationmaster did not start: " + readyLine);
         }
+        environment = ReadyLine.environment(readyLine);
     }
 
     @Override
     public void afterAll(ExtensionContext context) throws InterruptedException {
-        if (context.equals(owner)) {
-            owner = null;
-            process.toHandle().destroy();
-            if (!process.waitFor(1, TimeUnit.MINUTES)) {
-                process.destroyForcibly();
-            }
+        Process started = process;
+        if (started == null || !context.equals(owner)) {
+            return;
+        }
+        owner = null;
+        environment = Map.of();
+        started.toHandle().destroy();
+        if (!started.waitFor(1, TimeUnit.MINUTES)) {
+            started.destroyForcibly();
         }
     }
 
@@ -66,11 +71,21 @@ public final class StationmasterExtension implements BeforeAllCallback, AfterAll
 
     /** A variable that {@code stationmaster run} would set, such as STATIONMASTER_AMQP_URL. */
     public String variable(String name) {
-        Matcher value = Pattern.compile('"' + name + "\":\"(.*?)\"[,}]").matcher(readyLine);
-        if (!value.find()) {
+        String value = environment().get(name);
+        if (value == null) {
             throw new IllegalArgumentException("Unknown variable " + name);
         }
-        return value.group(1).replaceAll("\\\\([\\\\\"])", "$1");
+        return value;
+    }
+
+    /** All variables that {@code stationmaster run} would set. */
+    public Map<String, String> environment() {
+        Map<String, String> variables = environment;
+        if (variables.isEmpty()) {
+            throw new IllegalStateException(
+                    "The cluster is not running. Register the extension in a static field with @RegisterExtension");
+        }
+        return variables;
     }
 
     /** Runs a {@code stationmaster} command against the cluster, and returns its output. */
@@ -78,7 +93,7 @@ public final class StationmasterExtension implements BeforeAllCallback, AfterAll
         List<String> command = new ArrayList<>(List.of(PROGRAM));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().put("STATIONMASTER_DATA", variable("STATIONMASTER_DATA"));
+        builder.environment().putAll(environment());
         Process child = start(builder);
         child.getOutputStream().close();
         String output = new String(child.getInputStream().readAllBytes(), UTF_8);
