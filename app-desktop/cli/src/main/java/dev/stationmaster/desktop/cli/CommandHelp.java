@@ -27,13 +27,13 @@ final class CommandHelp {
 
     /// The program's commands under the headings of the console's sidebar.
     private static final List<Map.Entry<String, String>> COMMAND_GROUPS = List.of(
-            Map.entry("Overview", "up down status map follow dismiss sample open"),
+            Map.entry("Overview", "up down status map follow trace dismiss sample open"),
             Map.entry(
                     "Stations",
                     "station produce tail search export replay delete schedule topic exchange kv object schema"),
-            Map.entry("Groups", "group consume peek check"),
+            Map.entry("Groups", "group consume peek ordering check"),
             Map.entry("Dead letters", "dls"),
-            Map.entry("Clients", "connection session user"),
+            Map.entry("Clients", "service connection snippet session user"),
             Map.entry(
                     "Cluster",
                     "node restart scale rebalance moves logs doctor diagnostics audit job drill bench backup restore"

@@ -1,5 +1,5 @@
 /// Reads order keys and delivery settings with the brokers' own parsers, so that screens offer what a group accepts.
-/// Pure; any thread.
+/// Words a group's ordering and a message's trace for the console and the command line. Pure; any thread.
 @NullMarked
 package dev.stationmaster.desktop.ordering;
 
