@@ -32,7 +32,9 @@ class TestFixtureExamplesTest {
 
     @Test
     void theJunitExamplePasses() throws IOException {
-        assertThat(run(Checkout.path("docs/examples/junit/"), INSTALL_EXTENSION + "STATIONMASTER_BIN= mvn -B -ntp test"))
+        assertThat(run(
+                        Checkout.path("docs/examples/junit/"),
+                        INSTALL_EXTENSION + "STATIONMASTER_BIN= mvn -B -ntp test"))
                 .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
     }
 
@@ -54,7 +56,14 @@ class TestFixtureExamplesTest {
 
         Product.Result result = Product.run(
                 Duration.ofMinutes(14),
-                List.of("sh", "-ec", setup + script, "sh", example.toString(), directory.toString(), Checkout.root().toString()));
+                List.of(
+                        "sh",
+                        "-ec",
+                        setup + script,
+                        "sh",
+                        example.toString(),
+                        directory.toString(),
+                        Checkout.root().toString()));
 
         assertThat(result.exit()).as("%s%s", result.out(), result.err()).isZero();
         assertThat(temporary).isDirectoryNotContaining("glob:**/stationmaster-*");
