@@ -66,15 +66,15 @@ final class ProcessCounters {
 
     /// @param field of `smaps_rollup`: `Rss:`, or `Pss:`, which divides shared pages among their users
     static long kilobytes(List<ProcessHandle> processes, String field) throws IOException {
-return sum(processes, "smaps_rollup", field);
-}
+        return sum(processes, "smaps_rollup", field);
+    }
 
-/// @param field of `status`: `VmRSS:`, or `VmHWM:` for its peak
-static long statusKilobytes(List<ProcessHandle> processes, String field) throws IOException {
-return sum(processes, "status", field);
-}
+    /// @param field of `status`: `VmRSS:`, or `VmHWM:` for its peak
+    static long statusKilobytes(List<ProcessHandle> processes, String field) throws IOException {
+        return sum(processes, "status", field);
+    }
 
-private static long sum(List<ProcessHandle> processes, String file, String field) throws IOException {
+    private static long sum(List<ProcessHandle> processes, String file, String field) throws IOException {
         long sum = 0;
         for (ProcessHandle process : processes) {
             for (String line : linesUnlessEnded(directoryOf(process).resolve(file))) {

@@ -96,11 +96,11 @@ final class Server implements AutoCloseable {
 
     List<ProcessHandle> processes() throws IOException {
         return up.isPresent() ? up.get().processes() : nodeProcesses();
-}
+    }
 
-List<ProcessHandle> nodeProcesses() {
-return nodes.stream().map(ServerNode::process).toList();
-}
+    List<ProcessHandle> nodeProcesses() {
+        return nodes.stream().map(ServerNode::process).toList();
+    }
 
     /// CPU time of all processes so far.
     double cpuSeconds() throws IOException {

@@ -10,7 +10,12 @@ final class Table {
     private Table() {}
 
     static List<Work> all() {
-        return List.of(new EverydayWork(1), new EverydayWork(3), new BurstWork(1), new BurstWork(3), PublishWork.small("publish-128", 128, 400_000),
+        return List.of(
+                new EverydayWork(1),
+                new EverydayWork(3),
+                new BurstWork(1),
+                new BurstWork(3),
+                PublishWork.small("publish-128", 128, 400_000),
                 PublishWork.small("publish-1k", 1_024, 200_000),
                 PublishWork.large("publish-16k", 16 * 1_024, 30_000),
                 new OneAtATimeWork(),

@@ -62,8 +62,11 @@ final class DrillCommand implements Callable<Integer> {
                 .credentials())) {
             DrillPlan plan = DrillPlan.of(link.cluster(), fault, target, seconds);
             if (!yes) {
-common.confirmation().require(String.join(" ", plan.consequences()), "No changes were made. Add --yes to run the drill");
-}
+                common.confirmation()
+                        .require(
+                                String.join(" ", plan.consequences()),
+                                "No changes were made. Add --yes to run the drill");
+            }
             Output progress = common.json() ? Output.stderr() : Output.stdout();
             plan.consequences().forEach(progress::println);
             DrillReport report = new LocalDrills(data, link).run(plan, new Strip(progress));

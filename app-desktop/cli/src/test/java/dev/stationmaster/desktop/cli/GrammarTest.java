@@ -170,9 +170,7 @@ class GrammarTest {
         for (CommandSpec command : COMMANDS) {
             for (ArgSpec argument : command.args()) {
                 String label = argument instanceof OptionSpec option ? option.longestName() : "";
-                if (argument.paramLabel().equals("FILE")
-                        && !label.matches("--(config|definitions|tls-.*)")
-                        ) {
+                if (argument.paramLabel().equals("FILE") && !label.matches("--(config|definitions|tls-.*)")) {
                     assertThat(String.join(" ", argument.description()))
                             .as("%s %s", name(command), label)
                             .containsPattern("standard (input|output)");

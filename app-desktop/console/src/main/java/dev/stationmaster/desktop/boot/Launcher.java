@@ -28,7 +28,10 @@ public final class Launcher {
     private Launcher() {}
 
     public static void main(String[] arguments) {
-        String[] words = CommandLineMain.commandFirst(OperatingSystem.current() == OperatingSystem.WINDOWS ? WindowsArguments.ofThisProcess(arguments) : arguments);
+        String[] words = CommandLineMain.commandFirst(
+                OperatingSystem.current() == OperatingSystem.WINDOWS
+                        ? WindowsArguments.ofThisProcess(arguments)
+                        : arguments);
         Optional<String> cacheProblem = PackageTimes.restoreInstalled();
         if (Version.isRequested(words)) {
             System.out.println(Version.line());

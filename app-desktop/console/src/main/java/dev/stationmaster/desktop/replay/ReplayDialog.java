@@ -9,8 +9,8 @@ import dev.stationmaster.desktop.export.ImportFile;
 import dev.stationmaster.desktop.export.ImportFormat;
 import dev.stationmaster.desktop.export.ImportSummary;
 import dev.stationmaster.desktop.export.StationImport;
-import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.masking.FieldMask;
@@ -330,8 +330,7 @@ public final class ReplayDialog {
 
     private void showProblem(Exception failure) {
         preview.setText("");
-        problem.setText(
-                VisibleText.line(GroupLabel.inText(Problem.of(failure).message())));
+        problem.setText(VisibleText.line(GroupLabel.inText(Problem.of(failure).message())));
     }
 
     private void start() {

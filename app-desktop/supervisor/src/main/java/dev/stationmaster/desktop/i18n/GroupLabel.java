@@ -29,7 +29,8 @@ public final class GroupLabel {
 
     private static final String QUEUE_GROUP = "amqp";
 
-private static final Pattern QUEUE_GROUP_MENTION = Pattern.compile("\\b(?:[Cc]onsumer )?[Gg]roup amqp(?![\\w-]|\\.\\w)");
+    private static final Pattern QUEUE_GROUP_MENTION =
+            Pattern.compile("\\b(?:[Cc]onsumer )?[Gg]roup amqp(?![\\w-]|\\.\\w)");
 
     private GroupLabel() {}
 
@@ -76,20 +77,23 @@ private static final Pattern QUEUE_GROUP_MENTION = Pattern.compile("\\b(?:[Cc]on
     }
 
     /// For a screen of one station, where the group of an AMQP queue is named after who is in it.
-public static String ofConsumers(String group) {
-return group.equals(QUEUE_GROUP) ? t("group.amqp") : of(group);
-}
+    public static String ofConsumers(String group) {
+        return group.equals(QUEUE_GROUP) ? t("group.amqp") : of(group);
+    }
 
-public static String ofAllConsumers(List<String> groups) {
-return groups.stream().map(GroupLabel::ofConsumers).collect(Collectors.joining(", "));
-}
+    public static String ofAllConsumers(List<String> groups) {
+        return groups.stream().map(GroupLabel::ofConsumers).collect(Collectors.joining(", "));
+    }
 
-/// A text of the gateway, without hashed names and without the stored name of a queue's group.
-public static String inText(String text) {
-return QUEUE_GROUP_MENTION.matcher(StationName.inText(text)).replaceAll(match -> t(Character.isUpperCase(match.group().charAt(0)) ? "group.amqp.subject" : "group.amqp.object"));
-}
+    /// A text of the gateway, without hashed names and without the stored name of a queue's group.
+    public static String inText(String text) {
+        return QUEUE_GROUP_MENTION
+                .matcher(StationName.inText(text))
+                .replaceAll(match ->
+                        t(Character.isUpperCase(match.group().charAt(0)) ? "group.amqp.subject" : "group.amqp.object"));
+    }
 
-/// For a producer or a member. An MQTT client whose ID is unknown is shown without the hash of its name.
+    /// For a producer or a member. An MQTT client whose ID is unknown is shown without the hash of its name.
     public static String ofProducer(String name) {
         Matcher client = HASHED_CLIENT.matcher(name);
         boolean isHashed = client.matches();

@@ -60,10 +60,7 @@ class ExampleProjectsTest {
                     "node",
                     "example-orders",
                     "billing",
-                    List.of(
-                            "billed order 1: 25 EUR",
-                            "billed order 2: 12.5 EUR",
-                            "billed order 3: 40 EUR")),
+                    List.of("billed order 1: 25 EUR", "billed order 2: 12.5 EUR", "billed order 3: 40 EUR")),
             new Project(
                     "python",
                     "example-signups",
@@ -138,16 +135,17 @@ class ExampleProjectsTest {
     }
 
     @LongRunOnly
-@Timeout(value = 20, unit = TimeUnit.MINUTES)
-@Test
-void theNodeExampleRejectsAnInvalidOrder() throws IOException {
-install(PROJECTS.getFirst(), directory);
-String command = String.join(" ", Product.command("run", "--", "npm", "start", "--", "--invalid"));
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    @Test
+    void theNodeExampleRejectsAnInvalidOrder() throws IOException {
+        install(PROJECTS.getFirst(), directory);
+        String command = String.join(" ", Product.command("run", "--", "npm", "start", "--", "--invalid"));
 
-assertThat(succeeds(directory, command, ProcessCluster.ENVIRONMENT)).contains("rejected order 2: amount is not a number");
-}
+        assertThat(succeeds(directory, command, ProcessCluster.ENVIRONMENT))
+                .contains("rejected order 2: amount is not a number");
+    }
 
-@LongRunOnly
+    @LongRunOnly
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     @Test
     void theExamplesAndTheSampleRunForTenMinutesWithoutAFalseAlarm() throws Exception {
@@ -167,8 +165,7 @@ assertThat(succeeds(directory, command, ProcessCluster.ENVIRONMENT)).contains("r
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try {
-            assertThat(ProblemFreeRun.problemsDuring(data, applications))
-                    .isEmpty();
+            assertThat(ProblemFreeRun.problemsDuring(data, applications)).isEmpty();
             assertThat(sample.isAlive()).as("the sample runs").isTrue();
         } finally {
             sample.destroy();

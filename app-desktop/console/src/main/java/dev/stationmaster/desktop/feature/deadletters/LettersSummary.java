@@ -4,8 +4,8 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.SummaryBanner;
 import dev.stationmaster.desktop.i18n.AttentionText;
-import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.shell.ShellModel;
 import dev.stationmaster.gateway.contract.AttentionView;
