@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import atexit
 import json
 import os
 import subprocess
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -40,8 +42,15 @@ def temporary_cluster(*options: str) -> Iterator[Cluster]:
             process.terminate()
 
 
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--keep-on-failure", action="store_true", help="keep the Stationmaster cluster if a test fails")
+
+
 @pytest.fixture(scope="session")
-def stationmaster() -> Iterator[Cluster]:
+def stationmaster(request: pytest.FixtureRequest) -> Iterator[Cluster]:
     """One cluster for all tests, with the definitions beside this file."""
     with temporary_cluster("--definitions", str(Path(__file__).with_name("definitions.json"))) as cluster:
         yield cluster
+        if request.session.testsfailed and request.config.getoption("--keep-on-failure"):
+            # The problems and the console's command are printed last, when pytest no longer captures output.
+            atexit.register(sys.__stderr__.write, cluster.run("keep"))

@@ -37,7 +37,7 @@ final class CommandHelp {
             Map.entry(
                     "Cluster",
                     "node restart scale rebalance moves logs doctor diagnostics audit job drill bench backup restore"
-                            + " recover database run hosts broker gateway"),
+                            + " recover database run keep hosts broker gateway"),
             Map.entry("Settings", "notify definitions"));
 
     private static final int WIDTH = 100;

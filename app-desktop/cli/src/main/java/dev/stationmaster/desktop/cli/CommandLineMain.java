@@ -35,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
             UpCommand.class,
             DownCommand.class,
             RunCommand.class,
+            KeepCommand.class,
             RestartCommand.class,
             ScaleCommand.class,
             RebalanceCommand.class,

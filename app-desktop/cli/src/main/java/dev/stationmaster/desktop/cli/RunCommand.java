@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.ClusterOptions;
+import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.ProtocolChoice;
 import dev.stationmaster.desktop.cluster.TemporaryCluster;
 import dev.stationmaster.engine.input.Variables;
@@ -72,6 +73,9 @@ final class RunCommand implements Callable<Integer> {
             description = "Connection token that authenticates as any user, including root.")
     private @Nullable String token;
 
+    @Option(names = "--keep-on-failure", description = "Keep the cluster running if the command fails.")
+    private boolean keepsOnFailure;
+
     @Parameters(
             paramLabel = "COMMAND",
             arity = "1..*",
@@ -104,7 +108,20 @@ final class RunCommand implements Callable<Integer> {
             Process process = program.start(environment);
             cluster.attach(process.toHandle());
             child.complete(process.toHandle());
-            return process.waitFor();
+            int exitCode = process.waitFor();
+            if (exitCode != 0 && keepsOnFailure) {
+                keep(options.data());
+            }
+            return exitCode;
+        }
+    }
+
+    /// The command's exit code counts even if it has stopped the cluster.
+    private static void keep(DataDirectory data) {
+        try {
+            KeepCommand.keep(data).lines().forEach(Output.stderr()::println);
+        } catch (ClusterException failure) {
+            Output.stderr().printNotice("Failed to keep the cluster: " + failure.text());
         }
     }
 

@@ -2,17 +2,20 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.contract.StopTimeouts;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A cluster that lives no longer than this process. Its [TemporarySupervisor] cleans up if this process is killed,
-/// this process cleans up if the supervisor is, and the next temporary cluster does if both are. Thread-safe.
+/// A cluster that lives no longer than this process, unless it becomes one of the [KeptClusters]. Its
+/// [TemporarySupervisor] cleans up if this process is killed, this process cleans up if the supervisor is, and the next
+/// temporary cluster does if both are. Thread-safe.
 public final class TemporaryCluster implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TemporaryCluster.class);
 
@@ -28,6 +31,7 @@ public final class TemporaryCluster implements AutoCloseable {
 
     private final DataDirectory data;
     private final Process supervisor;
+    private final CompletableFuture<Void> errorsCopied = new CompletableFuture<>();
     private volatile boolean isClosed;
 
     private TemporaryCluster(DataDirectory data, Process supervisor) {
@@ -50,13 +54,26 @@ public final class TemporaryCluster implements AutoCloseable {
                 JavaCommand.NO_PERF_DATA,
                 "-Dstationmaster.log=warn");
         command.addAll(DetachedSupervisor.words(options, TemporarySupervisor.OPTION));
-        ProcessBuilder builder = JavaCommand.builder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder builder = JavaCommand.builder(command);
         builder.environment().keySet().removeAll(IGNORED_VARIABLES);
         builder.environment().putAll(DetachedSupervisor.environment(options));
         try {
-            return new TemporaryCluster(options.data(), builder.start());
+            TemporaryCluster cluster = new TemporaryCluster(options.data(), builder.start());
+            Thread.ofPlatform().daemon().name("supervisor-errors").start(cluster::copyErrors);
+            return cluster;
         } catch (IOException cause) {
             throw ClusterException.failed("SM-PROCESS-START", "failed to start the supervisor: " + cause.getMessage());
+        }
+    }
+
+    /// A kept supervisor that had inherited our standard error would hold the caller's pipeline open.
+    private void copyErrors() {
+        try (InputStream errors = supervisor.getErrorStream()) {
+            errors.transferTo(System.err);
+        } catch (IOException ended) {
+            LOG.debug("The supervisor has already exited", ended);
+        } finally {
+            errorsCopied.complete(null);
         }
     }
 
@@ -99,7 +116,7 @@ public final class TemporaryCluster implements AutoCloseable {
         children.stream().filter(child -> child.info().command().equals(java)).forEach(ProcessHandle::destroyForcibly);
     }
 
-    /// Returns when the processes have ended and the directory is deleted.
+    /// Returns when the processes have ended and the directory is deleted, or at once if the cluster is kept.
     @Override
     public synchronized void close() {
         isClosed = true;
@@ -108,8 +125,12 @@ public final class TemporaryCluster implements AutoCloseable {
         } catch (IOException ended) {
             LOG.debug("The supervisor has already exited", ended);
         }
+        if (supervisor.isAlive() && KeptClusters.isKept(data)) {
+            return;
+        }
         supervisor
                 .onExit()
+                .thenCombine(errorsCopied, (exited, _) -> exited)
                 .completeOnTimeout(supervisor, StopTimeouts.CLUSTER.toMillis(), TimeUnit.MILLISECONDS)
                 .join()
                 .destroyForcibly()

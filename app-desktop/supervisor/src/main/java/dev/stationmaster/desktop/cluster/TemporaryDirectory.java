@@ -20,6 +20,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -96,16 +98,44 @@ public final class TemporaryDirectory {
 
     /// Removes the abandoned directories beside `own` that belong to the same user, with their processes.
     static void removeAbandonedSiblings(DataDirectory own) {
+        siblings(own).forEach(TemporaryDirectory::removeIfAbandoned);
+    }
+
+    /// The directories beside `own` that have our prefix and belong to the same user.
+    static List<DataDirectory> siblings(DataDirectory own) {
+        List<DataDirectory> found = new ArrayList<>();
         try (DirectoryStream<Path> siblings =
                 Files.newDirectoryStream(own.root().getParent(), PREFIX + "*")) {
             UserPrincipal user = Files.getOwner(own.root());
             for (Path sibling : siblings) {
                 if (!sibling.equals(own.root()) && isDirectoryOf(user, sibling)) {
-                    removeIfAbandoned(new DataDirectory(sibling));
+                    found.add(new DataDirectory(sibling));
                 }
             }
         } catch (IOException cause) {
             LOG.debug("Failed to list the directories of other temporary clusters", cause);
+        }
+        return found;
+    }
+
+    /// Whether [#choose] can have named it.
+    static boolean hasTemporaryName(DataDirectory data) {
+        return String.valueOf(data.root().getFileName()).matches(PREFIX + "[0-9a-f]{10}");
+    }
+
+    /// Whether it is the directory of a temporary cluster that has ended.
+    public static boolean isRemoved(DataDirectory data) {
+        return hasTemporaryName(data) && Files.notExists(data.root());
+    }
+
+    /// Whether its supervisor runs. Not for that process; see [#removeIfAbandoned].
+    static boolean isInUse(DataDirectory data) {
+        try (FileChannel marker = FileChannel.open(markerFile(data), StandardOpenOption.WRITE)) {
+            return marker.tryLock() == null;
+        } catch (OverlappingFileLockException _) {
+            return true;
+        } catch (IOException _) {
+            return false;
         }
     }
 

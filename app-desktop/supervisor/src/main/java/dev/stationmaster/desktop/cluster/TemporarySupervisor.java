@@ -8,6 +8,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,8 @@ import org.slf4j.LoggerFactory;
 /// standard input ends. That happens however the process that started it dies, and since it has a session of its own,
 /// a signal to that process's group does not reach it.
 ///
+/// One of the [KeptClusters] is removed only when it reaches their limits.
+///
 /// A line on standard input is the pid of a command that must not outlive the cluster's owner.
 public final class TemporarySupervisor {
     /// The hidden option of `up` that makes a process this supervisor.
@@ -30,6 +33,7 @@ public final class TemporarySupervisor {
     private static final Logger LOG = LoggerFactory.getLogger(TemporarySupervisor.class);
     private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration COMMAND_EXIT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration KEPT_POLL_INTERVAL = Duration.ofSeconds(2);
     private static final int LOG_TAIL_LINES = 20;
 
     private final ClusterOptions options;
@@ -122,7 +126,15 @@ public final class TemporarySupervisor {
                 .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
                 .toList();
         orphanedCommand.forEach(ProcessHandle::destroy);
-        ending.complete(null);
+        try {
+            while (KeptClusters.mayStay(options.data(), Instant.now())) {
+                Thread.sleep(KEPT_POLL_INTERVAL);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            ending.complete(null);
+        }
     }
 
     private void killOrphanedCommand() {
