@@ -53,6 +53,10 @@ public final class JourneyStory {
         this.publisher = publisher;
     }
 
+    public JourneyView view() {
+        return view;
+    }
+
     public String label(JourneyView.Line line) {
         return FollowText.group(station, line.group());
     }

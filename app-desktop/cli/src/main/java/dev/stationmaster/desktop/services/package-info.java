@@ -1,5 +1,5 @@
 /// Assigns the listed problems, flows, connections and failures to services and consumer groups. It finds no problem
-/// itself. Pure; any thread.
+/// itself. Any thread; only [ServiceQueries] blocks.
 @NullMarked
 package dev.stationmaster.desktop.services;
 

@@ -1,5 +1,7 @@
 package dev.stationmaster.desktop.control;
 
+import dev.stationmaster.desktop.ordering.JourneyStory;
+
 /// The mark of each disposition that a message can have in a group.
 public final class DeliveryMarks {
     private DeliveryMarks() {}
@@ -15,12 +17,6 @@ public final class DeliveryMarks {
     }
 
     public static String tone(String disposition) {
-        return switch (disposition) {
-            case "acknowledged", "resent" -> "ok";
-            case "inflight", "saved", "republished" -> "accent";
-            case "dead", "dead-lettered", "dropped", "dead-letter-expired", "forwarded", "discarded" -> "bad";
-            case "skipped", "removed", "expired" -> "warn";
-            default -> "faint";
-        };
+        return JourneyStory.tone(disposition);
     }
 }

@@ -2,7 +2,7 @@ package dev.stationmaster.desktop.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stationmaster.desktop.feature.connect.ConnectModel;
+import dev.stationmaster.desktop.snippets.Snippets;
 import dev.stationmaster.gateway.contract.ConnectView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class ConnectSnippetTest {
                 "root",
                 1,
                 null);
-        assertThat(ConnectModel.snippets(view, "memphis"))
+        assertThat(Snippets.of(view, "memphis"))
                 .filteredOn(snippet -> snippet.name().equals("curl"))
                 .singleElement()
                 .satisfies(snippet -> assertThat(snippet.code())

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreeScanner;
-import dev.stationmaster.desktop.feature.connect.ConnectModel;
+import dev.stationmaster.desktop.snippets.Snippets;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.ProtocolAddresses;
@@ -151,7 +151,7 @@ class SnippetQuotingTest {
                 1,
                 tls,
                 List.of(new ProtocolAddresses("::1:1883", "[::1]:5672", "::1:8444")));
-        return ConnectModel.snippets(view, PASSWORD).stream()
+        return Snippets.of(view, PASSWORD).stream()
                 .filter(snippet -> snippet.name().equals(name))
                 .findFirst()
                 .orElseThrow()

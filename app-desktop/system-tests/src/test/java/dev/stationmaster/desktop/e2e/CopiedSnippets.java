@@ -2,10 +2,10 @@ package dev.stationmaster.desktop.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stationmaster.desktop.feature.connect.ConnectModel;
-import dev.stationmaster.desktop.feature.connect.ConnectModel.Snippet;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
+import dev.stationmaster.desktop.snippets.Snippets;
+import dev.stationmaster.desktop.snippets.Snippets.Snippet;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -50,7 +50,7 @@ final class CopiedSnippets {
     /// that a missing SDK skips nothing else.
     static void run(URI api, Path folder) throws Exception {
         try (HttpConsoleLink link = new HttpConsoleLink(new Credentials(api, "root", "memphis"))) {
-            List<Snippet> snippets = new ArrayList<>(ConnectModel.snippets(link.connect(), link.password()));
+            List<Snippet> snippets = new ArrayList<>(Snippets.of(link.connect(), link.password()));
             snippets.sort(Comparator.comparing(snippet -> snippet.name().equals("Python")));
             for (Snippet snippet : snippets) {
                 if (snippet.name().equals("Prometheus")) {

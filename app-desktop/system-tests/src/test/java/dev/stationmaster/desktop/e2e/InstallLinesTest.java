@@ -3,12 +3,12 @@ package dev.stationmaster.desktop.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.stationmaster.desktop.feature.connect.ConnectModel;
-import dev.stationmaster.desktop.feature.connect.ConnectModel.Snippet;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.FirstStation;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.desktop.snippets.Snippets;
+import dev.stationmaster.desktop.snippets.Snippets.Snippet;
 import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.WithCluster;
@@ -95,12 +95,12 @@ class InstallLinesTest {
         try (HttpConsoleLink link = new HttpConsoleLink(new Credentials(api, "root", "memphis"))) {
             FirstStation.createIfMissing(link);
             link.purgeStation(FirstStation.NAME);
-            return find(ConnectModel.snippets(link.connect(), link.password()), name);
+            return find(Snippets.of(link.connect(), link.password()), name);
         }
     }
 
     private static Snippet example(String name) {
-        return find(ConnectModel.snippets(new PreviewLink().connect(), "memphis"), name);
+        return find(Snippets.of(new PreviewLink().connect(), "memphis"), name);
     }
 
     private static Snippet find(List<Snippet> snippets, String name) {

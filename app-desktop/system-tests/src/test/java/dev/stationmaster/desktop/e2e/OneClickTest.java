@@ -10,7 +10,6 @@ import dev.stationmaster.desktop.cluster.MachineAddress;
 import dev.stationmaster.desktop.cluster.PortSurvey;
 import dev.stationmaster.desktop.control.Payload;
 import dev.stationmaster.desktop.feature.connect.ClientOrigin;
-import dev.stationmaster.desktop.feature.connect.ConnectModel;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.link.LocalCluster.PortCheck;
@@ -18,6 +17,7 @@ import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.shell.Session;
+import dev.stationmaster.desktop.snippets.Snippets;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
@@ -184,7 +184,7 @@ class OneClickTest {
         assertThat(texts(robot)).contains("Waiting for your client…");
         ConsoleLink link = rooms.desk().session().link();
         CopiedSnippets.run(
-                ConnectModel.snippets(link.connect(), link.password()).getFirst(),
+                Snippets.of(link.connect(), link.password()).getFirst(),
                 folder.resolve("snippets"),
                 () -> await().atMost(Duration.ofSeconds(60))
                         .untilAsserted(() -> assertThat(texts(robot))
@@ -256,7 +256,7 @@ class OneClickTest {
         assertThat(offered).extracting(PortCheck::port).contains(view.clientPort(), view.websocketPort());
         String ports =
                 offered.stream().map(check -> String.valueOf(check.port())).collect(Collectors.joining("|"));
-        assertThat(ConnectModel.snippets(view, "memphis"))
+        assertThat(Snippets.of(view, "memphis"))
                 .allSatisfy(snippet -> assertThat(snippet.code())
                         .containsPattern("\\b(" + ports + ")\\b")
                         .doesNotContainPattern("\\b(6666|7770|8222|4444|9000|7777)\\b"));

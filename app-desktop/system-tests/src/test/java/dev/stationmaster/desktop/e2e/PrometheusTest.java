@@ -4,8 +4,8 @@ import static dev.stationmaster.desktop.e2e.PrometheusServer.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.stationmaster.desktop.feature.connect.ConnectModel;
 import dev.stationmaster.desktop.feature.connect.MonitoringFile;
+import dev.stationmaster.desktop.snippets.Snippets;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
@@ -79,7 +79,7 @@ class PrometheusTest {
                 "root",
                 1,
                 null);
-        return ConnectModel.snippets(view, "").stream()
+        return Snippets.of(view, "").stream()
                 .filter(snippet -> snippet.name().equals("Prometheus"))
                 .findFirst()
                 .orElseThrow()

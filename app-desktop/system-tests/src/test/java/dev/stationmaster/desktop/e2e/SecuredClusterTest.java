@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.stationmaster.desktop.feature.connect.ConnectModel;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.link.StationClient;
 import dev.stationmaster.desktop.link.SupervisedCluster;
+import dev.stationmaster.desktop.snippets.Snippets;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.testing.StartsProcesses;
@@ -81,7 +81,7 @@ class SecuredClusterTest {
     @Test
     void snippetsRunAsTheyAreCopied() throws Exception {
         try (HttpConsoleLink link = new HttpConsoleLink(root)) {
-            for (ConnectModel.Snippet snippet : ConnectModel.snippets(link.connect(), link.password())) {
+            for (Snippets.Snippet snippet : Snippets.of(link.connect(), link.password())) {
                 if (List.of("Node.js", "Java", "curl", "MQTT", "AMQP").contains(snippet.name())) {
                     CopiedSnippets.run(snippet, cluster.data().resolveSibling("snippets"), () -> {});
                 }

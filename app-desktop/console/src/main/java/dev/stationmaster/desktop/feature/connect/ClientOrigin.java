@@ -4,12 +4,11 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.cluster.ClusterOptions;
 import dev.stationmaster.desktop.cluster.MachineAddress;
+import dev.stationmaster.desktop.snippets.Snippets;
 import dev.stationmaster.gateway.contract.ConnectView;
-import dev.stationmaster.gateway.contract.ProtocolAddresses;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /// Where a client runs, and the host at which it finds a cluster that listens on all addresses.
 ///
@@ -20,9 +19,6 @@ public record ClientOrigin(Kind kind, String label, String host) {
         OTHER_DEVICE,
         DOCKER
     }
-
-    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]");
-    private static final Set<String> LOOPBACKS = Set.of(ClusterOptions.LOOPBACK, "localhost", "::1", "[::1]");
 
     /// A client beside the console, which reaches the cluster at this host.
     static ClientOrigin thisComputer(String host) {
@@ -47,7 +43,7 @@ public record ClientOrigin(Kind kind, String label, String host) {
 
     /// Whether the cluster's listen address keeps such a client out.
     boolean isRefusedBy(ConnectView view) {
-        return kind != Kind.THIS_COMPUTER && LOOPBACKS.contains(view.host());
+        return kind != Kind.THIS_COMPUTER && Snippets.isLoopback(view.host());
     }
 
     /// What such a client needs beside the snippet, or `""`.
@@ -70,34 +66,6 @@ public record ClientOrigin(Kind kind, String label, String host) {
 
     /// The addresses for such a client. A cluster that listens on one address has the same ones for all clients.
     public ConnectView apply(ConnectView view) {
-        if (!WILDCARDS.contains(view.host())) {
-            return view;
-        }
-        String name = host.isEmpty() ? ClusterOptions.LOOPBACK : host;
-        String scheme = view.restUrl().startsWith("https:") ? "https://" : "http://";
-        return new ConnectView(
-                name,
-                view.clientPort(),
-                view.clients().stream()
-                        .map(address -> replaceHost(address, name))
-                        .toList(),
-                view.websocketPort(),
-                view.restPort(),
-                scheme + name + ":" + view.restPort(),
-                view.apiPort(),
-                view.exporterPort(),
-                view.user(),
-                view.accountId(),
-                view.tls(),
-                view.protocols().stream()
-                        .map(node -> ProtocolAddresses.from(protocol -> replaceHost(node.of(protocol), name)))
-                        .toList());
-    }
-
-    /// A node on another machine keeps its own host.
-    private static String replaceHost(String address, String name) {
-        int colon = address.lastIndexOf(':');
-        String host = address.substring(0, Math.max(0, colon));
-        return WILDCARDS.contains(host) || LOOPBACKS.contains(host) ? name + address.substring(colon) : address;
+        return Snippets.forHost(view, host.isEmpty() ? ClusterOptions.LOOPBACK : host);
     }
 }

@@ -20,6 +20,7 @@ import dev.stationmaster.desktop.shell.ClusterEvent;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.OpenPorts;
 import dev.stationmaster.desktop.shell.Screen;
+import dev.stationmaster.desktop.snippets.Snippets;
 import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.EventKind;
@@ -157,13 +158,13 @@ public final class ConnectScreen implements Screen {
         address(t("connect.user"), view.user());
         int selected = tabs.selected();
         tabs = new TabStrip(body);
-        List<ConnectModel.Snippet> copied = ConnectModel.snippets(view, model.password());
-        List<ConnectModel.Snippet> masked = ConnectModel.snippets(view, MASK);
+        List<Snippets.Snippet> copied = Snippets.of(view, model.password());
+        List<Snippets.Snippet> masked = Snippets.of(view, MASK);
         for (int i = 0; i < copied.size(); i++) {
             String name = copied.get(i).name();
             tabs.add("snippet-" + name.toLowerCase(Locale.ROOT), name, snippet(copied.get(i), masked.get(i)));
         }
-        for (ClientProtocol protocol : ConnectModel.protocolsOff(view)) {
+        for (ClientProtocol protocol : Snippets.protocolsOff(view)) {
             tabs.add("snippet-" + protocol.id(), t("connect.off.tab", protocol.title()), howToTurnOn(view, protocol));
         }
         tabs.select(Math.min(selected, tabs.getChildren().size() - 1));
@@ -200,7 +201,7 @@ public final class ConnectScreen implements Screen {
         return row;
     }
 
-    private Node snippet(ConnectModel.Snippet copied, ConnectModel.Snippet masked) {
+    private Node snippet(Snippets.Snippet copied, Snippets.Snippet masked) {
         VBox box = new VBox(8);
         box.getStyleClass().add("card-body");
         if (!copied.isTried()) {
@@ -230,7 +231,7 @@ public final class ConnectScreen implements Screen {
             box.getStyleClass().add("card-body");
             return box;
         }
-        String option = ConnectModel.optionToTurnOn(view, protocol);
+        String option = Snippets.optionToTurnOn(view, protocol);
         VBox box = new VBox(
                 8,
                 Labels.paragraph(t("connect.off", protocol.title())),

@@ -7,13 +7,12 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
-import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.ordering.FindingText;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -50,7 +49,7 @@ final class FindingsCard {
                 .filter(one -> one != OrderFinding.Kind.KEY_HELD_TWICE)
                 .forEach(one -> kind.getItems().add(Optional.of(one)));
         kind.setConverter(Labels.choices(
-                choice -> t("order.kind." + choice.map(FindingsCard::word).orElse("all"))));
+                choice -> choice.map(FindingText::kind).orElseGet(() -> t("order.kind.all"))));
         kind.setValue(Optional.empty());
         kind.setMinWidth(Region.USE_PREF_SIZE);
         count.setId("order-kind-count");
@@ -64,7 +63,7 @@ final class FindingsCard {
     }
 
     void show(List<OrderFinding> all) {
-        findings = OrderLanes.newestFirst(all);
+        findings = FindingText.newestFirst(all);
         key.setVisible(findings.stream().anyMatch(finding -> finding.key() != null));
         filter();
     }
@@ -85,10 +84,10 @@ final class FindingsCard {
                         Tables.text(t("order.when"), 90, row -> Figures.time(row.atMillis()), "mono"),
                         Tables.text(t("group.partition"), 70, row -> String.valueOf(row.partition())),
                         key,
-                        Tables.text(t("order.finding"), 160, row -> t("order.kind." + word(row.kind()))),
-                        Tables.text(t("order.messages"), 190, OrderLanes::messages, "mono"),
-                        Tables.text(t("group.member"), 150, FindingsCard::members),
-                        Tables.text(t("order.why"), 290, row -> t("order.why." + word(row.kind())), "muted"),
+                        Tables.text(t("order.finding"), 160, row -> FindingText.kind(row.kind())),
+                        Tables.text(t("order.messages"), 190, FindingText::messages, "mono"),
+                        Tables.text(t("group.member"), 150, FindingText::members),
+                        Tables.text(t("order.why"), 290, FindingText::cause, "muted"),
                         Tables.column("", 60, this::drawLink)));
         table.getStyleClass().add("tight");
         table.setPlaceholder(placeholder);
@@ -122,18 +121,5 @@ final class FindingsCard {
 
     private void openJourney(OrderFinding finding) {
         desk.navigator().go(new Place.Journey(station, finding.partition(), finding.sequence()));
-    }
-
-    private static String members(OrderFinding finding) {
-        return Stream.of(finding.member(), finding.otherMember())
-                .filter(name -> !name.isEmpty())
-                .distinct()
-                .map(GroupLabel::ofProducer)
-                .reduce((one, other) -> one + ", " + other)
-                .orElse(Figures.UNKNOWN);
-    }
-
-    static String word(Enum<?> kind) {
-        return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -12,6 +12,7 @@ import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
+import dev.stationmaster.desktop.ordering.JourneyStory;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
@@ -95,6 +96,6 @@ public final class JourneyCard {
                 story.producer(),
                 isStored ? Figures.timeMillis(view.message().storedMillis()) : t("journey.not.recorded"),
                 t("messages.stored"),
-                story.lines());
+                JourneyLines.of(story));
     }
 }

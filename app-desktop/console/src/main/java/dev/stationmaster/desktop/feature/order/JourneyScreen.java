@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.follow.Topology;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.FollowText;
@@ -16,6 +17,7 @@ import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.map.SystemMapModel;
+import dev.stationmaster.desktop.ordering.JourneyStory;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.FollowLinks;
@@ -126,7 +128,7 @@ public final class JourneyScreen implements Screen {
                                         ? Figures.UNKNOWN
                                         : FollowText.group(model.station(), row.group())),
                         Tables.column(t("journey.what"), 170, JourneyScreen::drawEvent, "strong"),
-                        Tables.text(t("journey.how"), 420, JourneyStory.Row::how),
+                        Tables.text(t("journey.how"), 420, row -> VisibleText.line(row.how())),
                         Tables.text(
                                 t("journey.by"),
                                 110,

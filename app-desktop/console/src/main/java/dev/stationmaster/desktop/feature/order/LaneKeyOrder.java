@@ -1,6 +1,10 @@
 package dev.stationmaster.desktop.feature.order;
 
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.masking.FieldMask;
+import dev.stationmaster.desktop.ordering.Verdict;
 import dev.stationmaster.gateway.OrderJudge;
 import dev.stationmaster.gateway.contract.KeyGuarantee;
 import dev.stationmaster.gateway.contract.MessagePlace;
@@ -132,5 +136,27 @@ record LaneKeyOrder(List<OrderFinding> findings, int keys, int deliveries, int u
                         found.otherMember(),
                         key))
                 .toList();
+    }
+
+    Verdict verdict() {
+        int count = findings().size();
+        String checked = Figures.count(deliveries());
+        String evidence = unchecked() == 0
+                ? t("order.keys.evidence", checked)
+                : t("order.keys.evidence.some", checked, Figures.count(deliveries() + unchecked()));
+        if (hasSkippedMessages()) {
+            return new Verdict(t("order.badge.broken"), "bad", count, t("order.claim.broken"), evidence);
+        }
+        if (count > 0) {
+            String claim = t("order.keys.claim.out-of-order", keysOutOfOrder(), keys());
+            return new Verdict(t("order.keys.badge.out-of-order"), "warn", count, claim, evidence);
+        }
+        // Order needs two messages of one key.
+        if (deliveries() == keys() || !hasAckOrder()) {
+            String claim = t(hasAckOrder() ? "order.keys.claim.unknown" : "order.keys.claim.no-acks");
+            return new Verdict(t("order.badge.unknown"), "plain", 0, claim, evidence);
+        }
+        return new Verdict(
+                t("order.keys.badge.in-order"), "ok", 0, t("order.keys.claim.in-order", keys()), evidence);
     }
 }

@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.control.LanesChart.Mark;
 import dev.stationmaster.desktop.control.LanesChart.Stop;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupLabel;
+import dev.stationmaster.desktop.ordering.FindingText;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderView;
@@ -111,13 +112,6 @@ final class OrderLanes {
                 .toList();
     }
 
-    static List<OrderFinding> newestFirst(List<OrderFinding> findings) {
-        return findings.stream()
-                .sorted(Comparator.comparingLong(OrderFinding::atMillis))
-                .toList()
-                .reversed();
-    }
-
     private List<Mark> marks(OrderView.Lane lane) {
         return lane.marks().stream()
                 .filter(mark -> untilMillis == 0 || mark.atMillis() <= untilMillis)
@@ -137,7 +131,7 @@ final class OrderLanes {
         if (finding != null && stop != Stop.GIVEN_UP) {
             stop = mark.deliveries() > 1 ? Stop.LATE : Stop.OUT_OF_ORDER;
         }
-        String note = finding == null ? "" : messages(finding);
+        String note = finding == null ? "" : FindingText.messages(finding);
         return new Mark(
                 stop,
                 partition,
@@ -154,19 +148,6 @@ final class OrderLanes {
             case IN_HAND -> Stop.IN_HAND;
             case AGAIN -> Stop.AGAIN;
             case GIVEN_UP -> Stop.GIVEN_UP;
-        };
-    }
-
-    /// Which messages a finding speaks of: `12 377 after 12 379`.
-    static String messages(OrderFinding finding) {
-        String one = Figures.count(finding.sequence());
-        String other = Figures.count(finding.other());
-        return switch (finding.kind()) {
-            case LATE_REDELIVERY -> t("order.messages.late", one, other);
-            case SETTLED_OUT_OF_ORDER -> t("order.messages.settled", one, other);
-            case GAP_EXPLAINED, GAP_UNEXPLAINED -> t("order.messages.gap", one, other);
-            case KEY_HELD_TWICE -> t("order.messages.held", one, other);
-            case KEY_IN_TWO_PARTITIONS -> t("order.messages.partitions", one, other);
         };
     }
 }

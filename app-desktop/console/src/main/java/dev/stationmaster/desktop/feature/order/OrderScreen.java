@@ -13,6 +13,7 @@ import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
+import dev.stationmaster.desktop.ordering.Verdict;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.TabScreen;
@@ -193,7 +194,7 @@ final class OrderScreen implements TabScreen {
 
     private void showOrder(OrderView view, Optional<LaneKeyOrder> byKey) {
         Verdict verdict = byKey.filter(_ -> view.recording() != OrderView.Recording.OFF)
-                .map(Verdict::of)
+                .map(LaneKeyOrder::verdict)
                 .orElseGet(() -> Verdict.of(view, clock.millis()));
         badge.setText(verdict.badge());
         Labels.setPillTone(badge, verdict.tone());

@@ -11,7 +11,6 @@ import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.WrappedColumn;
 import dev.stationmaster.desktop.i18n.Figures;
-import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.GroupWords;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
@@ -22,6 +21,7 @@ import dev.stationmaster.desktop.services.ServiceDirectory;
 import dev.stationmaster.desktop.services.ServiceReport;
 import dev.stationmaster.desktop.services.ServiceReport.Failure;
 import dev.stationmaster.desktop.services.ServiceReport.Instance;
+import dev.stationmaster.desktop.services.ServiceText;
 import dev.stationmaster.desktop.shell.AttentionModel;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.ModelScreen;
@@ -136,29 +136,29 @@ public final class ServiceScreen extends ModelScreen<ServiceModel> {
         instances
                 .getColumns()
                 .setAll(List.of(
-                        link(instances, t("connections.column.name"), ServiceScreen::name, ServiceScreen::place),
+                        link(instances, t("connections.column.name"), ServiceText::name, ServiceScreen::place),
                         client,
                         since,
                         held,
-                        Tables.text(t("group.takes"), 72, ServiceScreen::ackTime, "figure")));
+                        Tables.text(t("group.takes"), 72, ServiceText::ackTime, "figure")));
         Tables.makeRoom(instances, List.of(client, since, held));
 
         var trend = Tables.<Link>text(
                 t("groups.trend"), 90, row -> row.group() == null ? "" : GroupWords.trend(row.group()));
-        var consumed = Tables.text(t("system.column.rate"), 70, ServiceScreen::rate, "figure");
+        var consumed = Tables.text(t("system.column.rate"), 70, ServiceText::rate, "figure");
         inputs.getColumns()
                 .setAll(List.of(
                         link(inputs, t("system.column.from"), row -> row.peer().label(), ServiceScreen::place),
-                        Tables.text(t("system.column.group"), 110, ServiceScreen::group, "muted"),
+                        Tables.text(t("system.column.group"), 110, ServiceText::group, "muted"),
                         consumed,
-                        Tables.text(t("groups.lag"), 70, ServiceScreen::lag, "figure", "strong"),
+                        Tables.text(t("groups.lag"), 70, ServiceText::lag, "figure", "strong"),
                         trend));
         Tables.makeRoom(inputs, List.of(trend, consumed));
 
         outputs.getColumns()
                 .setAll(List.of(
                         link(outputs, t("system.column.to"), row -> row.peer().label(), ServiceScreen::place),
-                        Tables.text(t("system.column.rate"), 70, ServiceScreen::rate, "figure")));
+                        Tables.text(t("system.column.rate"), 70, ServiceText::rate, "figure")));
 
         WrappedColumn.addTo(failures, t("service.failure"), 300, Failure::text, _ -> null);
         CellLinks.onEnter(failures, row -> desk.navigator().go(place(row)));
@@ -182,29 +182,6 @@ public final class ServiceScreen extends ModelScreen<ServiceModel> {
                     CellLinks.set(cell, true, clicked -> desk.navigator().go(place.apply(clicked)));
                 },
                 Tables.NAME);
-    }
-
-    private static String name(Instance row) {
-        String label = row.connection().label();
-        return label.isEmpty() ? row.connection().address() : label;
-    }
-
-    private static String ackTime(Instance row) {
-        return row.ackMillis() == null ? Figures.UNKNOWN : Figures.span(Math.round(row.ackMillis()));
-    }
-
-    private static String group(Link row) {
-        String station = row.peer().name();
-        String group = row.flow().group();
-        return GroupLabel.isOfQueue(station, group) ? "" : GroupLabel.of(station, group);
-    }
-
-    private static String rate(Link row) {
-        return row.flow().goneSinceMillis() == 0 ? Figures.rate(row.flow().rate()) : t("system.gone");
-    }
-
-    private static String lag(Link row) {
-        return row.flow().group().isEmpty() ? "" : Figures.count(row.flow().lag());
     }
 
     private static Place place(Instance row) {
@@ -233,14 +210,7 @@ public final class ServiceScreen extends ModelScreen<ServiceModel> {
         Service service = report.service();
         Vertex vertex = service.vertex();
         head.rename(service.name());
-        String facts = vertex == null
-                ? ""
-                : vertex.goneSinceMillis() == 0 || !report.instances().isEmpty()
-                        ? t(
-                                "service.facts",
-                                ServicesScreen.protocols(service),
-                                report.hasAllInstances() ? report.instances().size() : vertex.instances())
-                        : t("services.gone", Figures.time(vertex.goneSinceMillis()));
+        String facts = ServiceText.facts(report);
         headDrawing.of(facts, () -> head.beside(Labels.text(facts, "key-value")));
         onMap.setVisible(vertex != null);
         onMap.setOnAction(_ -> desk.navigator().go(new Place.Overview(vertex == null ? "" : vertex.id())));

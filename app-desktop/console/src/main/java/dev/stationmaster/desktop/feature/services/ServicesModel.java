@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.services;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.services.ServiceDirectory;
+import dev.stationmaster.desktop.services.ServiceQueries;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.TaskRunner;
 import java.time.Clock;
@@ -20,7 +21,6 @@ public final class ServicesModel extends LiveModel<ServiceDirectory> {
     @Override
     protected BackgroundTask.Work<ServiceDirectory> request() {
         ConsoleLink cluster = link.get();
-        return _ -> new ServiceDirectory(
-                cluster.connections().map(), cluster.groups().groups());
+        return _ -> ServiceQueries.directory(cluster);
     }
 }

@@ -11,27 +11,23 @@ import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.control.WrappedColumn;
-import dev.stationmaster.desktop.i18n.AttentionText;
-import dev.stationmaster.desktop.i18n.ClientText;
-import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.services.Service;
 import dev.stationmaster.desktop.services.ServiceDirectory;
 import dev.stationmaster.desktop.services.ServiceDirectory.Entry;
+import dev.stationmaster.desktop.services.ServiceText;
 import dev.stationmaster.desktop.shell.AttentionModel;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.ModelScreen;
 import dev.stationmaster.desktop.shell.ProblemScope;
 import dev.stationmaster.gateway.contract.AttentionView;
-import dev.stationmaster.gateway.contract.SystemMapView.Vertex;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -140,30 +136,14 @@ public final class ServicesScreen extends ModelScreen<ServicesModel> {
 
     private static Row row(Entry entry, boolean isChecked) {
         Service service = entry.service();
-        Vertex vertex = service.vertex();
         List<AttentionView.Item> problems = entry.problems();
-        String verdict;
-        if (!problems.isEmpty()) {
-            verdict = t("services.problems", AttentionText.title(problems.getFirst()), problems.size() - 1);
-        } else if (vertex != null && vertex.goneSinceMillis() != 0) {
-            verdict = t("services.gone", Figures.time(vertex.goneSinceMillis()));
-        } else {
-            verdict = t(isChecked ? "services.fine" : "services.unchecked");
-        }
         return new Row(
                 service.key(),
                 service.name(),
                 problems.isEmpty() ? "" : problems.getFirst().severity(),
-                verdict,
-                vertex == null ? Figures.UNKNOWN : Figures.count(vertex.instances()),
-                protocols(service),
-                vertex != null && service.inputs().isEmpty() ? "" : Figures.count(service.lag()));
-    }
-
-    static String protocols(Service service) {
-        Vertex vertex = service.vertex();
-        return vertex == null
-                ? ""
-                : vertex.protocols().stream().map(ClientText::of).collect(Collectors.joining(", "));
+                ServiceText.verdict(entry, isChecked),
+                ServiceText.instances(service),
+                ServiceText.protocols(service),
+                ServiceText.totalLag(service));
     }
 }

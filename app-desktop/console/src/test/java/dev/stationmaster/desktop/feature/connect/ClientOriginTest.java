@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.desktop.cluster.MachineAddress;
+import dev.stationmaster.desktop.snippets.Snippets;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.ProtocolAddresses;
 import dev.stationmaster.metadata.OperatingSystem;
@@ -21,7 +22,7 @@ class ClientOriginTest {
         ConnectView view = ORIGINS.get(index).apply(view("0.0.0.0", "127.0.0.1"));
 
         assertThat(view.clients()).containsExactly(host + ":6666");
-        assertThat(ConnectModel.snippets(view, "secret"))
+        assertThat(Snippets.of(view, "secret"))
                 .allSatisfy(snippet -> assertThat(snippet.code().replace(host, "HOST"))
                         .contains("HOST")
                         .doesNotContain("0.0.0.0", "127.0.0.1"));

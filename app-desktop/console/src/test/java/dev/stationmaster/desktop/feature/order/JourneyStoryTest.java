@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.desktop.control.JourneyChart.Stop;
+import dev.stationmaster.desktop.ordering.JourneyStory;
 import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.JourneyView.Step;
 import dev.stationmaster.gateway.contract.JourneyView.What;
@@ -48,7 +49,7 @@ class JourneyStoryTest {
                 new Step(What.DELIVERED, 1_002, "b-2", 1, 1),
                 new Step(What.DELIVERED, 31_002, "b-1", 2, 1),
                 new Step(What.ACKED, 31_090, "b-1", 2, 1));
-        assertThat(story.lines().getFirst().stops())
+        assertThat(JourneyLines.of(story).getFirst().stops())
                 .extracting(Stop::above)
                 .containsExactly("b-2", "no ack", "b-1", "acknowledged");
         assertThat(story.summary().orElseThrow().text())

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.desktop.control.LanesChart;
 import dev.stationmaster.desktop.control.LanesChart.Stop;
 import dev.stationmaster.desktop.masking.FieldMask;
+import dev.stationmaster.desktop.ordering.FindingText;
+import dev.stationmaster.desktop.ordering.Verdict;
 import dev.stationmaster.gateway.contract.Guarantee;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.OrderFinding;
@@ -28,7 +30,7 @@ class LaneKeyOrderTest {
         LaneKeyOrder order = LaneKeyOrder.of(overtaken, keys, 0);
 
         assertThat(order.findings()).isEmpty();
-        assertThat(Verdict.of(order).badge()).isEqualTo("KEYS IN ORDER");
+        assertThat(order.verdict().badge()).isEqualTo("KEYS IN ORDER");
         assertThat(new OrderLanes(overtaken, order.findings(), 0).byKey(keys))
                 .flatExtracting(LanesChart.Lane::marks)
                 .extracting(LanesChart.Mark::stop)
@@ -40,7 +42,7 @@ class LaneKeyOrderTest {
         LaneKeyOrder order = LaneKeyOrder.of(overtaken, keys("ana", "ana", "ben"), 0);
 
         assertThat(describe(order)).containsExactly("ana: 1 acked after 2");
-        assertThat(Verdict.of(order).claim()).startsWith("1 of 2 keys had messages out of order.");
+        assertThat(order.verdict().claim()).startsWith("1 of 2 keys had messages out of order.");
     }
 
     @Test
@@ -71,13 +73,13 @@ class LaneKeyOrderTest {
 
     @Test
     void whatCannotBeCheckedIsUnknown() {
-        Verdict masked = Verdict.of(LaneKeyOrder.of(overtaken, keys(FieldMask.MARK, FieldMask.MARK, ""), 0));
+        Verdict masked = LaneKeyOrder.of(overtaken, keys(FieldMask.MARK, FieldMask.MARK, ""), 0).verdict();
         assertThat(masked.badge()).isEqualTo("UNKNOWN");
         assertThat(masked.evidence()).isEqualTo("based on 0 of 3 deliveries");
 
         OrderView ofEarlierRelease = view(
                 List.of(), lane(1, new Mark(1, 1, "m", 10, Outcome.SETTLED), new Mark(2, 1, "m", 10, Outcome.SETTLED)));
-        assertThat(Verdict.of(LaneKeyOrder.of(ofEarlierRelease, keys("ana", "ana"), 0))
+        assertThat(LaneKeyOrder.of(ofEarlierRelease, keys("ana", "ana"), 0).verdict()
                         .badge())
                 .isEqualTo("UNKNOWN");
     }
@@ -86,14 +88,14 @@ class LaneKeyOrderTest {
     void skippedMessagesBreakTheOrderOfAnyKey() {
         OrderView view = view(List.of(finding(Kind.GAP_UNEXPLAINED, 2, 2)), lane(1, acked(1, 1, 0), acked(3, 1, 1)));
 
-        assertThat(Verdict.of(LaneKeyOrder.of(view, keys("ana", "ana", "ana"), 0))
+        assertThat(LaneKeyOrder.of(view, keys("ana", "ana", "ana"), 0).verdict()
                         .badge())
                 .isEqualTo("BROKEN");
     }
 
     private static List<String> describe(LaneKeyOrder order) {
         return order.findings().stream()
-                .map(finding -> finding.key() + ": " + OrderLanes.messages(finding))
+                .map(finding -> finding.key() + ": " + FindingText.messages(finding))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.desktop.control.LanesChart.Lane;
 import dev.stationmaster.desktop.control.LanesChart.Mark;
 import dev.stationmaster.desktop.control.LanesChart.Stop;
+import dev.stationmaster.desktop.ordering.FindingText;
 import dev.stationmaster.gateway.contract.Guarantee;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.OrderFinding;
@@ -69,7 +70,7 @@ class OrderLanesTest {
     @Test
     void findingsOfAllPartitionsComeNewestFirst() {
         List<OrderFinding> byPartition = List.of(finding(1, 10), finding(1, 40), finding(2, 20), finding(2, 30));
-        assertThat(OrderLanes.newestFirst(byPartition))
+        assertThat(FindingText.newestFirst(byPartition))
                 .extracting(OrderFinding::atMillis)
                 .containsExactly(40L, 30L, 20L, 10L);
     }
