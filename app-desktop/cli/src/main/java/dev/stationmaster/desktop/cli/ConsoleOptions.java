@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.cluster.TemporaryDirectory;
 import dev.stationmaster.desktop.remote.ConsoleRequest;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,6 +61,10 @@ public final class ConsoleOptions {
         }
         if (result.hasMatchedOption("--data") && result.matchedOptions().size() > 1) {
             throw ClusterException.wrongUsage("--data cannot be combined with other options when it opens the console");
+        }
+        if (options.remote.dataDirectory().filter(TemporaryDirectory::isRemoved).isPresent()) {
+            // The console would offer to create a lasting cluster there.
+            throw ClusterException.failed("SM-NOT-RUNNING", "That temporary cluster has been removed");
         }
         return Optional.of(new ConsoleRequest(options.remote.cluster(), options.remote.password()));
     }

@@ -1,5 +1,7 @@
 package dev.stationmaster.desktop.remote;
 
+import dev.stationmaster.desktop.cluster.DataDirectory;
+import dev.stationmaster.desktop.cluster.TemporaryDirectory;
 import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.Json;
@@ -31,7 +33,10 @@ public final class KnownClusters {
 
     public List<KnownCluster> all() {
         List<KnownCluster> all = new ArrayList<>(List.of(standard));
-        read(LOCAL_KEY, String[].class).forEach(data -> all.add(new KnownCluster.Local(Path.of(data))));
+        read(LOCAL_KEY, String[].class).stream()
+                .map(Path::of)
+                .filter(data -> !TemporaryDirectory.isRemoved(new DataDirectory(data)))
+                .forEach(data -> all.add(new KnownCluster.Local(data)));
         all.addAll(remotes());
         return all.stream().distinct().toList();
     }

@@ -3,10 +3,15 @@ package dev.stationmaster.desktop.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.remote.ConsoleRequest;
+import dev.stationmaster.desktop.remote.KnownClusters;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ConsoleOptionsTest {
     @Test
@@ -35,6 +40,20 @@ class ConsoleOptionsTest {
         assertThat(ConsoleOptions.parse(List.of("--autostart"))).isEmpty();
         assertThatThrownBy(() -> ConsoleOptions.parse(List.of("--autostart", "--data", "a")))
                 .hasMessageContaining("--autostart cannot be combined");
+    }
+
+    @Test
+    void aRemovedTemporaryClusterIsNeitherOpenedNorListed(@TempDir Path directory) throws IOException {
+        Path data = Files.createDirectory(directory.resolve("stationmaster-tmp-0123456789"));
+        List<String> arguments = List.of("--data", data.toString());
+        KnownClusters known = new KnownClusters(Preferences.read(directory.resolve("preferences")), directory);
+        known.add(ConsoleOptions.parse(arguments).orElseThrow().cluster());
+        assertThat(known.all()).hasSize(2);
+
+        Files.delete(data);
+
+        assertThatThrownBy(() -> ConsoleOptions.parse(arguments)).hasMessageContaining("has been removed");
+        assertThat(known.all()).containsExactly(known.standard());
     }
 
     @Test
