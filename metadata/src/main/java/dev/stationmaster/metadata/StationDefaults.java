@@ -33,7 +33,8 @@ public record StationDefaults(String retentionType, long retentionValue, int rep
                 .filter(value -> value.matches("[135]"))
                 .map(Integer::parseInt)
                 .orElse(BUILT_IN.replicas);
-        Matcher retention = RETENTION_VALUE.matcher(settings.get(RETENTION).orElseGet(() -> originalRetention(settings)));
+        Matcher retention =
+                RETENTION_VALUE.matcher(settings.get(RETENTION).orElseGet(() -> originalRetention(settings)));
         return retention.matches()
                 ? new StationDefaults(retention.group(1), Long.parseLong(retention.group(2)), replicas)
                 : new StationDefaults(BUILT_IN.retentionType, BUILT_IN.retentionValue, replicas);

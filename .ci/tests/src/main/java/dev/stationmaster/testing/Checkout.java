@@ -30,7 +30,8 @@ public final class Checkout {
         Files.walkFileTree(path(directory), new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
-                boolean isExcluded = path.endsWith("target") || path.endsWith("src/test") || path.endsWith("app-desktop/junit");
+                boolean isExcluded =
+                        path.endsWith("target") || path.endsWith("src/test") || path.endsWith("app-desktop/junit");
                 return isExcluded ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
             }
 

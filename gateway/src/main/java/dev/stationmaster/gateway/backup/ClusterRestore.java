@@ -163,7 +163,11 @@ public final class ClusterRestore {
                 begin(kind.plural());
                 switch (kind) {
                     case SCHEMA -> metadata.restoreSchemas(document);
-                    case SETTING -> metadata.restoreSettings(document, manifest.wholeCluster() && stations.allWithStreams().isEmpty());
+                    case SETTING ->
+                        metadata.restoreSettings(
+                                document,
+                                manifest.wholeCluster()
+                                        && stations.allWithStreams().isEmpty());
                     case DEAD_LETTER -> restoreDeadLetters();
                     case USER -> {
                         if (manifest.wholeCluster()) {

@@ -42,8 +42,8 @@ final class KeepCommand implements Callable<Integer> {
     static Report keep(DataDirectory data) {
         long untilMillis = KeptClusters.keep(data).toEpochMilli();
         // The printed commands are run in a shell that lacks the test's variables.
-        Remote remote = new Remote(
-                Common.tryParse(List.of("--data", data.toString())).orElseThrow());
+        Remote remote =
+                new Remote(Common.tryParse(List.of("--data", data.toString())).orElseThrow());
         List<String> lines = new ArrayList<>();
         AttentionView problems = AttentionView.UNKNOWN;
         try (ApiClient api = remote.connect()) {

@@ -22,10 +22,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The console's Ordering tab as text.
-@Command(
-        name = "ordering",
-        mixinStandardHelpOptions = true,
-        description = "Check the order of recorded deliveries.")
+@Command(name = "ordering", mixinStandardHelpOptions = true, description = "Check the order of recorded deliveries.")
 final class OrderingCommand extends CommandGroup {
     record GroupVerdict(String group, Verdict verdict) {}
 

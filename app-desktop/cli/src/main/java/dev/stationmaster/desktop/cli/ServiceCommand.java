@@ -30,7 +30,12 @@ final class ServiceCommand extends CommandGroup {
     ///
     /// @param key what `service info` finds it by
     /// @param lag null if it has no consumer group, or the lag of one is unknown
-    record Summary(String name, String key, String verdict, @Nullable Long lag, List<AttentionView.Item> problems) {
+    record Summary(
+            String name,
+            String key,
+            String verdict,
+            @Nullable Long lag,
+            List<AttentionView.Item> problems) {
         static Summary of(Entry entry, AttentionView all) {
             Service service = entry.service();
             String verdict = ServiceText.verdict(entry, all.unchecked().isEmpty());

@@ -182,7 +182,8 @@ class RestoreScenariosTest {
 
     @Test
     void aStationIsRestoredBesideItsOriginalWithALongerRetention() throws Exception {
-        cluster.apply("{'stations': [{'name': 'sales.eu', 'partitions': 2, 'retentionValue': 3600, 'tags': ['money']}]}");
+        cluster.apply(
+                "{'stations': [{'name': 'sales.eu', 'partitions': 2, 'retentionValue': 3600, 'tags': ['money']}]}");
         cluster.publish("sales#eu$2.final", "first");
         streams.addOrUpdateConsumer(
                 "sales#eu$2",

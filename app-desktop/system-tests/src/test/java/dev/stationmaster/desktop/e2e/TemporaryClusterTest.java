@@ -12,6 +12,7 @@ import io.nats.client.Options;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -110,6 +111,36 @@ class TemporaryClusterTest {
         assertThat(lines.get(4)).isEqualTo("amqp= locale=C -XX:+UseG1GC -Xms512m");
         assertThat(Product.JSON.readTree(lines.get(5)).path("partitions")).hasSize(2);
         assertNothingIsLeft();
+    }
+
+    @Test
+    @LongRunOnly
+    void aFailedCommandKeepsItsClusterUntilItIsTooOld() throws Exception {
+        // `cat` ends only when no process holds the pipe.
+        Process run = start(
+                List.of("sh", "-c", "{ \"$@\"; echo \"exit $?\"; } 2>&1 | cat", "sh"),
+                "run",
+                "--keep-on-failure",
+                "--",
+                "sh",
+                "-c",
+                "\"$0\" produce orders order-7; exit 5",
+                Product.program());
+
+        List<String> lines = run.inputReader(UTF_8).lines().toList();
+
+        assertThat(directories()).as("%s", lines).hasSize(1);
+        Path data = directories().getFirst();
+        try {
+            assertThat(lines)
+                    .contains("  To open it in the console: stationmaster --data '" + data + "'")
+                    .endsWith("exit 5");
+            assertThat(Cli.run("follow", "order-7", "--data", data.toString()).out())
+                    .contains("orders  1");
+        } finally {
+            Files.setLastModifiedTime(data.resolve("run/kept"), FileTime.fromMillis(0));
+        }
+        awaitNothingIsLeft();
     }
 
     @Test

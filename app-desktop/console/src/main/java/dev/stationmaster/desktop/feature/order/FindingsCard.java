@@ -48,8 +48,7 @@ final class FindingsCard {
         Stream.of(OrderFinding.Kind.values())
                 .filter(one -> one != OrderFinding.Kind.KEY_HELD_TWICE)
                 .forEach(one -> kind.getItems().add(Optional.of(one)));
-        kind.setConverter(Labels.choices(
-                choice -> choice.map(FindingText::kind).orElseGet(() -> t("order.kind.all"))));
+        kind.setConverter(Labels.choices(choice -> choice.map(FindingText::kind).orElseGet(() -> t("order.kind.all"))));
         kind.setValue(Optional.empty());
         kind.setMinWidth(Region.USE_PREF_SIZE);
         count.setId("order-kind-count");

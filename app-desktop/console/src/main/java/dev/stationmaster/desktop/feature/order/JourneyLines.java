@@ -23,7 +23,10 @@ final class JourneyLines {
         List<Line> lines = new ArrayList<>();
         for (JourneyView.Line line : story.view().groups()) {
             lines.add(new Line(
-                    story.label(line), t("map.members", line.members()), Palette.groupToken(lines.size()), stops(story, line)));
+                    story.label(line),
+                    t("map.members", line.members()),
+                    Palette.groupToken(lines.size()),
+                    stops(story, line)));
         }
         for (JourneyView.Line line : story.neverDelivered().toList()) {
             lines.add(new Line(story.label(line), "", Palette.groupToken(lines.size()), stops(story, line)));

@@ -156,7 +156,6 @@ record LaneKeyOrder(List<OrderFinding> findings, int keys, int deliveries, int u
             String claim = t(hasAckOrder() ? "order.keys.claim.unknown" : "order.keys.claim.no-acks");
             return new Verdict(t("order.badge.unknown"), "plain", 0, claim, evidence);
         }
-        return new Verdict(
-                t("order.keys.badge.in-order"), "ok", 0, t("order.keys.claim.in-order", keys()), evidence);
+        return new Verdict(t("order.keys.badge.in-order"), "ok", 0, t("order.keys.claim.in-order", keys()), evidence);
     }
 }

@@ -73,13 +73,15 @@ class LaneKeyOrderTest {
 
     @Test
     void whatCannotBeCheckedIsUnknown() {
-        Verdict masked = LaneKeyOrder.of(overtaken, keys(FieldMask.MARK, FieldMask.MARK, ""), 0).verdict();
+        Verdict masked = LaneKeyOrder.of(overtaken, keys(FieldMask.MARK, FieldMask.MARK, ""), 0)
+                .verdict();
         assertThat(masked.badge()).isEqualTo("UNKNOWN");
         assertThat(masked.evidence()).isEqualTo("based on 0 of 3 deliveries");
 
         OrderView ofEarlierRelease = view(
                 List.of(), lane(1, new Mark(1, 1, "m", 10, Outcome.SETTLED), new Mark(2, 1, "m", 10, Outcome.SETTLED)));
-        assertThat(LaneKeyOrder.of(ofEarlierRelease, keys("ana", "ana"), 0).verdict()
+        assertThat(LaneKeyOrder.of(ofEarlierRelease, keys("ana", "ana"), 0)
+                        .verdict()
                         .badge())
                 .isEqualTo("UNKNOWN");
     }
@@ -88,8 +90,7 @@ class LaneKeyOrderTest {
     void skippedMessagesBreakTheOrderOfAnyKey() {
         OrderView view = view(List.of(finding(Kind.GAP_UNEXPLAINED, 2, 2)), lane(1, acked(1, 1, 0), acked(3, 1, 1)));
 
-        assertThat(LaneKeyOrder.of(view, keys("ana", "ana", "ana"), 0).verdict()
-                        .badge())
+        assertThat(LaneKeyOrder.of(view, keys("ana", "ana", "ana"), 0).verdict().badge())
                 .isEqualTo("BROKEN");
     }
 
