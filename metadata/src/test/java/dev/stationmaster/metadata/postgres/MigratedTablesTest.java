@@ -76,7 +76,10 @@ class MigratedTablesTest {
     void anUpgradedClusterKeepsOneHourUnlessItsRetentionWasSet() {
         MetadataConfig database = TestDatabase.createEmpty();
         Migrations.runTo(database, 12);
-        execute(database, "insert into users (name, type, password_hash) values ('root', 'root', '')");
+        execute(
+                database,
+                "insert into users (name, type, password_hash, created_at, last_login)"
+                        + " values ('root', 'root', '', now(), now())");
         execute(database, "insert into settings values ('station_default_retention', 'messages=500')");
 
         MetadataStores.migrate(database);

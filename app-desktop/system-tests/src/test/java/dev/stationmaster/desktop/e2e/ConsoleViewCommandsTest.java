@@ -17,6 +17,7 @@ import io.nats.client.Options;
 import io.nats.client.PullSubscribeOptions;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,7 +57,7 @@ class ConsoleViewCommandsTest {
                             .at("/groups/0/verdict/findings")
                             .asInt())
                     .isPositive();
-            assertThat(cluster.run("trace", "viewed", "1/1").out())
+            assertThat(runAsText("trace", "viewed", "1/1").out())
                     .startsWith("Redelivered in readers: delivery 2")
                     .containsSubsequence("stored", "delivered", "negative ack", "delivered", "acknowledged");
             assertThat(succeed(cluster, "trace", "viewed", "1/2")
@@ -76,14 +77,14 @@ class ConsoleViewCommandsTest {
 
     @Test
     void aSnippetHasTheAddressAndThePasswordOnlyOnRequest() {
-        Product.Result snippet = cluster.run("snippet", "info", "Python");
+        Product.Result snippet = runAsText("snippet", "info", "Python");
 
         assertThat(snippet.out())
                 .startsWith("import asyncio")
                 .contains("port=" + cluster.clientPort(1), "password=\"YOUR-PASSWORD\"")
                 .doesNotContain("pip install");
         assertThat(snippet.err()).contains("pip install memphis-py");
-        assertThat(cluster.run("snippet", "info", "node", "--show-password").out())
+        assertThat(runAsText("snippet", "info", "node", "--show-password").out())
                 .contains('"' + password() + '"');
     }
 
@@ -95,10 +96,16 @@ class ConsoleViewCommandsTest {
         "trace nosuch 1/1, SM-STATION-UNKNOWN"
     })
     void anUnknownNameFails(String command, String code) {
-        Product.Result result = cluster.run((command + " --json").split(" "));
+        Product.Result result = cluster.run(command.split(" "));
 
         assertThat(result.exit()).isOne();
         assertThat(result.out()).contains(code, "nosuch");
+    }
+
+    private static Product.Result runAsText(String... arguments) {
+        return Cli.run(Stream.concat(
+                        Stream.of(arguments), Stream.of("--data", cluster.data().toString()))
+                .toArray(String[]::new));
     }
 
     private static String password() {
@@ -108,6 +115,6 @@ class ConsoleViewCommandsTest {
     private static void awaitOutput(String expected, String... arguments) {
         await().atMost(TIMEOUT)
                 .pollInSameThread()
-                .untilAsserted(() -> assertThat(cluster.run(arguments).out()).contains(expected));
+                .untilAsserted(() -> assertThat(runAsText(arguments).out()).contains(expected));
     }
 }
