@@ -60,7 +60,7 @@ final class StationCommand extends CommandGroup {
                             paramLabel = "TYPE=VALUE",
                             description =
                                     "Retention per partition: age=7d, messages=1000 or bytes=10GB; or acked to keep messages "
-                                            + "until they are acknowledged (default: age=1h, or as set by station defaults).")
+                                            + "until they are acknowledged (default: see station defaults).")
                     @Nullable
                     String retention,
             @Option(names = "--storage", paramLabel = "file|memory", description = "Storage type (default: file).")
