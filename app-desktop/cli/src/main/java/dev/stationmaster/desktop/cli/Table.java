@@ -24,7 +24,12 @@ final class Table {
                 .toList());
     }
 
-    List<String> lines() {
+    /// @param ifEmpty the only line of a table without rows
+List<String> lines(String ifEmpty) {
+return rows.size() == 1 ? List.of(ifEmpty) : lines();
+}
+
+List<String> lines() {
         int[] widths = new int[alignsRight.size()];
         for (List<String> row : rows) {
             Arrays.setAll(
