@@ -53,7 +53,7 @@ final class OrderingCommand extends CommandGroup {
 
     @Command(name = "info", mixinStandardHelpOptions = true, description = "Show a group's findings.")
     int info(@Mixin Remote remote, @Mixin GroupCommand.Which which) {
-which.locate(remote);
+        which.locate(remote);
         try (ApiClient api = remote.connect()) {
             QueueArgument.loadLabels(api, remote);
             OrderView view = api.send(which.call(GroupEndpoints.GET_ORDER));

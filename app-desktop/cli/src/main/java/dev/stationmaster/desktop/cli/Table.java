@@ -25,11 +25,11 @@ final class Table {
     }
 
     /// @param ifEmpty the only line of a table without rows
-List<String> lines(String ifEmpty) {
-return rows.size() == 1 ? List.of(ifEmpty) : lines();
-}
+    List<String> lines(String ifEmpty) {
+        return rows.size() == 1 ? List.of(ifEmpty) : lines();
+    }
 
-List<String> lines() {
+    List<String> lines() {
         int[] widths = new int[alignsRight.size()];
         for (List<String> row : rows) {
             Arrays.setAll(
