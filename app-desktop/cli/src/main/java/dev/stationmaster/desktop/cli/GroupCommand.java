@@ -20,6 +20,7 @@ import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -51,8 +52,8 @@ final class GroupCommand extends CommandGroup {
         /// Completes the two names; see [GroupArgument#locate].
         void locate(Remote remote) {
             GroupReset.Name found = GroupArgument.locate(remote, group, station);
-            group = found.group();
-            station = found.station();
+            group = Objects.requireNonNull(found.group());
+            station = Objects.requireNonNull(found.station());
         }
 
         <B, R> ApiCall<B, R> call(ApiEndpoint<B, R> endpoint) {

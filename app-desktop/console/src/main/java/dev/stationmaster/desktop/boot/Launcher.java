@@ -28,15 +28,15 @@ public final class Launcher {
     private Launcher() {}
 
     public static void main(String[] arguments) {
-        String[] words = CommandLineMain.commandFirst(
-                OperatingSystem.current() == OperatingSystem.WINDOWS
-                        ? WindowsArguments.ofThisProcess(arguments)
-                        : arguments);
+        String[] typed = OperatingSystem.current() == OperatingSystem.WINDOWS
+                ? WindowsArguments.ofThisProcess(arguments)
+                : arguments;
         Optional<String> cacheProblem = PackageTimes.restoreInstalled();
-        if (Version.isRequested(words)) {
+        if (Version.isRequested(typed)) {
             System.out.println(Version.line());
             return;
         }
+        String[] words = CommandLineMain.commandFirst(typed);
         boolean isService = words.length > 1 && List.of("node", "gateway").contains(words[0]) && words[1].equals("run");
         if (isService || (words.length > 0 && List.of("up", "broker").contains(words[0]))) {
             ProcessLog.tellMore();

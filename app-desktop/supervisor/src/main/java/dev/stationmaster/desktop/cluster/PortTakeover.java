@@ -200,7 +200,7 @@ final class PortTakeover {
 
     private Optional<Member> find(NodeProcess process) {
         return members.values().stream()
-                .filter(member -> member.process == process)
+                .filter(member -> member.process.equals(process))
                 .findFirst();
     }
 
