@@ -26,7 +26,7 @@ public final class Undos {
             throw new Refusal(
                     Refusal.Kind.UNKNOWN,
                     "SM-UNDO-UNKNOWN",
-                    "Nothing to undo: the change was already undone or is more than an hour old");
+                    "Nothing to undo: there is no such undo ID, or its change was already undone or is more than an hour old");
         }
         try {
             return new UndoneView(way.get().takeBack(undo.orElseThrow()));

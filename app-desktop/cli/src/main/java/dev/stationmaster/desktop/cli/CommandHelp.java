@@ -1,4 +1,5 @@
 package dev.stationmaster.desktop.cli;
+import java.util.stream.Stream;
 
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -134,7 +135,8 @@ final class CommandHelp {
     private static OptionSpec withShortFlag(OptionSpec option) {
         return option.toBuilder()
                 .names(Aliases.names(option).toArray(String[]::new))
-                .description(option.description())
+                // The copy formats its description again.
+.description(Stream.of(option.description()).map(line -> line.replace("%", "%%")).toArray(String[]::new))
                 .build();
     }
 

@@ -120,12 +120,14 @@ final class ConsumeCommand implements Callable<Integer> {
                 return 0;
             }
             boolean isNew = StationLookup.isMissing(remote, client.connection(), station);
-            List<Integer> partitions =
+            Optional<String> misspelling = isGiven("--group") && NewGroupEffect.isToken(station) ? new GroupNotices(client.connection(), station, group).ofMisspelling() : Optional.empty();
+List<Integer> partitions =
                     client.createMember(station, MEMBER, group, fromNewest, StationClient.Redelivery.after(ACK_WAIT));
             if (isNew) {
                 StationLookup.reportCreated(remote, station);
             }
-            if (effect.isPresent()) {
+            misspelling.ifPresent(Output.stderr()::printNotice);
+if (effect.isPresent()) {
                 warnOfNewGroup();
             }
             take(client.connection(), partitions);
@@ -231,7 +233,10 @@ final class ConsumeCommand implements Callable<Integer> {
                     "Failed to consume from " + StationName.queueLabel(station) + ": "
                             + failures.firstEntry().getValue().text());
         }
-        if (taken == 0 && out.isTerminal()) {
+        if (taken == 0) {
+new GroupNotices(connection, station, group).ofPause().ifPresent(Output.stderr()::printNotice);
+}
+if (taken == 0 && out.isTerminal()) {
             Output.stderr().println("No message arrived for group " + group + ".");
         }
     }

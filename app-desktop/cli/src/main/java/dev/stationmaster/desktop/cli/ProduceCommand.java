@@ -1,4 +1,7 @@
 package dev.stationmaster.desktop.cli;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+import java.util.Objects;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.i18n.StationName;
@@ -64,10 +67,13 @@ final class ProduceCommand implements Callable<Integer> {
             index = "1",
             paramLabel = "MESSAGE",
             arity = "0..1",
-            description = "Payload to send. Put -- before a payload that starts with a dash.")
+            description = "Payload to send, or - for standard input. Put -- before a payload that starts with a dash.")
     private @Nullable String message;
 
-    @Mixin
+    @Spec
+private @Nullable CommandSpec spec;
+
+@Mixin
     private final ProduceInput input = new ProduceInput();
 
     @Option(names = "--template", description = "Replace $${seq}, $${uuid}, $${now} and $${pick:a,b} in each message.")
@@ -120,7 +126,8 @@ final class ProduceCommand implements Callable<Integer> {
                     retains ? "--retain requires --topic" : "Missing required parameter: 'STATION', or --topic");
         }
         station = QueueArgument.resolve(firstOperand, remote);
-        input.validate(message);
+        message = payloadOperand(message);
+input.validate(message);
         if (key != null && partition != null) {
             throw ClusterException.wrongUsage("--key and --partition cannot be combined");
         }
@@ -148,11 +155,18 @@ final class ProduceCommand implements Callable<Integer> {
         return 0;
     }
 
-    private int sendToTopic(String name) {
+    /// Null for standard input.
+private @Nullable String payloadOperand(@Nullable String operand) {
+boolean isLiteral = Objects.requireNonNull(spec).commandLine().getParseResult().originalArgs().contains("--");
+return "-".equals(operand) && !isLiteral ? null : operand;
+}
+
+private int sendToTopic(String name) {
         if (message != null || key != null || partition != null) {
             throw ClusterException.wrongUsage("--topic cannot be combined with STATION, --key or --partition");
         }
-        input.validate(firstOperand);
+        firstOperand = payloadOperand(firstOperand);
+input.validate(firstOperand);
         TopicProducer producer = new TopicProducer(remote, name, retains);
         try {
             producer.send(
@@ -322,7 +336,7 @@ final class ProduceCommand implements Callable<Integer> {
             throw ClusterException.failed(
                     "SM-PRODUCE",
                     "Failed to store a message in station " + StationName.queueLabel(station) + ": "
-                            + reason.getMessage());
+                            + reason.getMessage() + (String.valueOf(reason.getMessage()).contains("[10023]") ? ". The cluster may be out of disk space or memory; see: " + remote.localShellCommand(List.of("doctor")) : ""));
         }
     }
 }

@@ -74,7 +74,21 @@ final class UserCommand extends CommandGroup {
         @Option(names = "--nothing", description = "Deny access to all stations.")
         private boolean nothing;
 
-        Optional<Role> role() {
+        /// A station may be created later, so only a name that resembles another is suspect.
+void warnOfMisspellings(ApiClient api) {
+Stream.of(read, write, publish, denyRead, denyWrite).flatMap(List::stream).distinct().filter(NewGroupEffect::isToken).forEach(name -> {
+try {
+StationLookup.requireExists(api, name);
+} catch (LinkException _) {
+List<String> similar = StationLookup.similar(api, name);
+if (!similar.isEmpty()) {
+Output.stderr().printNotice("Station " + name + " does not exist" + Suggestions.didYouMean(similar));
+}
+}
+});
+}
+
+Optional<Role> role() {
             Stream<String> publishOnly = publish.stream()
                     .map(pattern -> TopicPattern.isTopic(pattern) ? pattern : NamePatterns.PUBLISH_ONLY + pattern);
             Role role =
@@ -165,6 +179,7 @@ final class UserCommand extends CommandGroup {
                 .build();
         try (ApiClient api = remote.connect()) {
             UserRequest.Done done = api.send(UserEndpoints.CREATE.call().body(request));
+words.warnOfMisspellings(api);
             return say(
                     remote,
                     done,
@@ -214,7 +229,8 @@ final class UserCommand extends CommandGroup {
                     role == null
                             ? UserEndpoints.DELETE_ROLE.call(name)
                             : UserEndpoints.SET_ROLE.call(name).body(role));
-            return say(remote, reply, followedBy(List.of("Updated user " + name + " (" + may(role) + ")."), impact));
+            words.warnOfMisspellings(api);
+return say(remote, reply, followedBy(List.of("Updated user " + name + " (" + may(role) + ")."), impact));
         }
     }
 

@@ -1,4 +1,5 @@
 package dev.stationmaster.desktop.export;
+import java.util.List;
 
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.contract.ReplayUpload.Content;
@@ -137,7 +138,15 @@ final class FormatCheck {
         return field.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "");
     }
 
-    /// Checks that the `payload` of an export's record is meant as Base64.
+    /// A table without sequences is not an export, so its other columns are the user's data.
+void checkColumns(List<String> columns) {
+List<String> others = columns.stream().filter(name -> !name.isEmpty() && !Content.FIELDS.contains(name)).toList();
+if (file.format() == null && !others.isEmpty() && !columns.contains("sequence")) {
+throw new InvalidInputException("its columns " + ImportSummary.shortened(String.join(", ", others)) + " would not be sent. Convert the table to JSON Lines to send whole rows. " + file.advise(ImportFormat.EXPORT, "ignore them"));
+}
+}
+
+/// Checks that the `payload` of an export's record is meant as Base64.
     ///
     /// @param isMarked whether the record has fields that only an export writes
     void checkPayload(Content message, boolean isMarked) {

@@ -126,6 +126,7 @@ final class ImportReader {
                     header = nextText(lines);
                 }
                 csv = Optional.ofNullable(header).flatMap(CsvRows::ofHeader);
+csv.ifPresent(rows -> check.checkColumns(rows.columns()));
             } catch (InvalidInputException e) {
                 throw located("Line " + row, e);
             }
@@ -222,8 +223,7 @@ final class ImportReader {
     private InvalidInputException unknownText(InvalidInputException notJson) {
         return new InvalidInputException(
                 notJson.getMessage() + ", and is not a CSV header with 'text' or 'payload'. "
-                        + file.advise(ImportFormat.LINES, "send each line as it is"),
-                notJson);
+                        + file.advise(ImportFormat.LINES, "send each line as it is, also a table's header"), notJson);
     }
 
     private static Content ofText(String payload) {

@@ -43,7 +43,7 @@ class GrammarTest {
     void aVerbHasItsUsualNameAndAllItsSynonyms() {
         for (CommandSpec command : COMMANDS) {
             for (List<String> verbs : Aliases.VERBS) {
-                if (command.parent() == PROGRAM || Collections.disjoint(verbs, command.names())) {
+                if (PROGRAM.equals(command.parent()) || Collections.disjoint(verbs, command.names())) {
                     continue;
                 }
                 if (!RELEASED_VERBS.contains(name(command))) {

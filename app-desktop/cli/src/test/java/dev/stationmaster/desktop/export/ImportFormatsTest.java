@@ -146,9 +146,10 @@ class ImportFormatsTest {
             {"topic":"a","payload":"PAID"}                             | Use --format export to decode
             {"payload":"PAID"}~{"payload":"OPEN"}                      | FILE: the payload 'PAID' may be text or Base64
             {"payload":75}                                             | 'payload' is not a string
-            topic,payload~lamp,ON                                      | Line 2 of FILE: its 'payload' is not valid Base64
+            subject,payload~lamp,ON                                    | Line 2 of FILE: its 'payload' is not valid Base64
+            id,customer,text~1,ann,gift wrap                           | its columns id, customer would not be sent
             text, payload~a, b                                         | begins with a space
-            topic,payload~lamp,STOP                                    | the payload 'STOP' may be text
+            subject,payload~lamp,STOP                                  | the payload 'STOP' may be text
             {"subject":"a","seq":1,"data":"aGk="}                      | unknown tool, with the content in 'data'
             {~"Messages": [{"Body":"a"}]~}                             | unknown tool, with the content in 'Messages'
             ON~OFF                                                     | Use --format lines to
@@ -181,6 +182,7 @@ class ImportFormatsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             PAYLOADS | {"id":1, "text":"a"}                            | {"id":1, "text":"a"}
             EXPORT   | {"id":1, "text":"a"}                            | a
+            EXPORT   | id,text~1,a                                     | a
             KCAT     | {"payload":"PAID"}                              | PAID
             LINES    | [1,2]~~ ON                                      | [1,2]~ ON
                      | {"payload":"aGVsbG8h"}~{"payload":"aGVsbG8"}    | hello!~hello
@@ -189,7 +191,7 @@ class ImportFormatsTest {
                      | {"partition":1,"sequence":1,"size":2,"headers":[],"payload":"aGk="} | hi
                      | {"type":"paid","payload":{"id":1}}              | {"type":"paid","payload":{"id":1}}
                      | {"specversion":"1.0","subject":"a","data":1}    | {"specversion":"1.0","subject":"a","data":1}
-                     | `topic|text|partition~lamp|ON|1.0`              | ON
+                     | `subject|text|partition~lamp|ON|1.0`            | ON
             """)
     void aNamedFormatOrTheRestOfTheFileSettlesADoubt(ImportFormat format, String text, String expected)
             throws Exception {
