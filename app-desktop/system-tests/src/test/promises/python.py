@@ -601,7 +601,7 @@ async def _(t):
     await wrong(message.dead_letter("bad"))  # the SDK fails by itself after it has ended the message
     await nothing(consumer)
     [row] = await t.letters_of(name, 1)
-    eq([row["reason"], row["groups"]], ["", ["g"]])
+    eq([row["reason"], row["groups"]], ["terminated by the client without a reason", ["g"]])
 
 
 @promise("sdk 41")

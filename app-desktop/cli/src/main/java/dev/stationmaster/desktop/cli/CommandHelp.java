@@ -1,5 +1,4 @@
 package dev.stationmaster.desktop.cli;
-import java.util.stream.Stream;
 
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -7,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
@@ -136,7 +136,9 @@ final class CommandHelp {
         return option.toBuilder()
                 .names(Aliases.names(option).toArray(String[]::new))
                 // The copy formats its description again.
-.description(Stream.of(option.description()).map(line -> line.replace("%", "%%")).toArray(String[]::new))
+                .description(Stream.of(option.description())
+                        .map(line -> line.replace("%", "%%"))
+                        .toArray(String[]::new))
                 .build();
     }
 

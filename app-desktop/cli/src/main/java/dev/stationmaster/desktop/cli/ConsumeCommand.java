@@ -120,14 +120,16 @@ final class ConsumeCommand implements Callable<Integer> {
                 return 0;
             }
             boolean isNew = StationLookup.isMissing(remote, client.connection(), station);
-            Optional<String> misspelling = isGiven("--group") && NewGroupEffect.isToken(station) ? new GroupNotices(client.connection(), station, group).ofMisspelling() : Optional.empty();
-List<Integer> partitions =
+            Optional<String> misspelling = isGiven("--group") && NewGroupEffect.isToken(station)
+                    ? new GroupNotices(client.connection(), station, group).ofMisspelling()
+                    : Optional.empty();
+            List<Integer> partitions =
                     client.createMember(station, MEMBER, group, fromNewest, StationClient.Redelivery.after(ACK_WAIT));
             if (isNew) {
                 StationLookup.reportCreated(remote, station);
             }
             misspelling.ifPresent(Output.stderr()::printNotice);
-if (effect.isPresent()) {
+            if (effect.isPresent()) {
                 warnOfNewGroup();
             }
             take(client.connection(), partitions);
@@ -234,9 +236,9 @@ if (effect.isPresent()) {
                             + failures.firstEntry().getValue().text());
         }
         if (taken == 0) {
-new GroupNotices(connection, station, group).ofPause().ifPresent(Output.stderr()::printNotice);
-}
-if (taken == 0 && out.isTerminal()) {
+            new GroupNotices(connection, station, group).ofPause().ifPresent(Output.stderr()::printNotice);
+        }
+        if (taken == 0 && out.isTerminal()) {
             Output.stderr().println("No message arrived for group " + group + ".");
         }
     }

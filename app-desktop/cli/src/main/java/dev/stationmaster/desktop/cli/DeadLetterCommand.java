@@ -389,9 +389,9 @@ final class DeadLetterCommand extends CommandGroup {
                         + (field.good() == null ? "" : " (successful message: " + field.good() + ")")));
         compared.edits().forEach(edit -> out.println("  suggested fix: --set " + ShellCommand.quote(edit)));
         compared.offers().forEach(edit -> out.println("  possible fix: --set " + ShellCommand.quote(edit)));
-if (compared.edits().isEmpty() && compared.offers().isEmpty()) {
-out.println("  No fix was found. Only JSON fields are compared; preview your own edit with --set.");
-}
+        if (compared.edits().isEmpty() && compared.offers().isEmpty()) {
+            out.println("  No fix was found. Only JSON fields are compared; preview your own edit with --set.");
+        }
     }
 
     private static String label(LetterComparison.Mark mark) {

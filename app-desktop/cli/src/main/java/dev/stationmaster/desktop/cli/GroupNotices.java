@@ -22,11 +22,14 @@ record GroupNotices(Connection brokers, String station, String group) {
         return similar.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Group " + group + " did not exist and was created"
-                        + Suggestions.didYouMean(similar.stream().map(name -> name.replace('#', '.')).toList()));
+                        + Suggestions.didYouMean(similar.stream()
+                                .map(name -> name.replace('#', '.'))
+                                .toList()));
     }
 
     Optional<String> ofPause() throws InterruptedException {
-        JsonNode info = request("CONSUMER.INFO." + StationClient.stream(station, 1) + "." + StationClient.internal(group));
+        JsonNode info =
+                request("CONSUMER.INFO." + StationClient.stream(station, 1) + "." + StationClient.internal(group));
         return info.path("paused").asBoolean(false)
                 ? Optional.of("Group " + group + " is paused, so it receives nothing until 'group resume'.")
                 : Optional.empty();

@@ -1,7 +1,4 @@
 package dev.stationmaster.desktop.cli;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import java.util.Objects;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.i18n.StationName;
@@ -27,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -35,8 +33,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// Sends messages to a station.
 @Command(
@@ -71,9 +71,9 @@ final class ProduceCommand implements Callable<Integer> {
     private @Nullable String message;
 
     @Spec
-private @Nullable CommandSpec spec;
+    private @Nullable CommandSpec spec;
 
-@Mixin
+    @Mixin
     private final ProduceInput input = new ProduceInput();
 
     @Option(names = "--template", description = "Replace $${seq}, $${uuid}, $${now} and $${pick:a,b} in each message.")
@@ -127,7 +127,7 @@ private @Nullable CommandSpec spec;
         }
         station = QueueArgument.resolve(firstOperand, remote);
         message = payloadOperand(message);
-input.validate(message);
+        input.validate(message);
         if (key != null && partition != null) {
             throw ClusterException.wrongUsage("--key and --partition cannot be combined");
         }
@@ -156,17 +156,21 @@ input.validate(message);
     }
 
     /// Null for standard input.
-private @Nullable String payloadOperand(@Nullable String operand) {
-boolean isLiteral = Objects.requireNonNull(spec).commandLine().getParseResult().originalArgs().contains("--");
-return "-".equals(operand) && !isLiteral ? null : operand;
-}
+    private @Nullable String payloadOperand(@Nullable String operand) {
+        boolean isLiteral = Objects.requireNonNull(spec)
+                .commandLine()
+                .getParseResult()
+                .originalArgs()
+                .contains("--");
+        return "-".equals(operand) && !isLiteral ? null : operand;
+    }
 
-private int sendToTopic(String name) {
+    private int sendToTopic(String name) {
         if (message != null || key != null || partition != null) {
             throw ClusterException.wrongUsage("--topic cannot be combined with STATION, --key or --partition");
         }
         firstOperand = payloadOperand(firstOperand);
-input.validate(firstOperand);
+        input.validate(firstOperand);
         TopicProducer producer = new TopicProducer(remote, name, retains);
         try {
             producer.send(
@@ -336,7 +340,11 @@ input.validate(firstOperand);
             throw ClusterException.failed(
                     "SM-PRODUCE",
                     "Failed to store a message in station " + StationName.queueLabel(station) + ": "
-                            + reason.getMessage() + (String.valueOf(reason.getMessage()).contains("[10023]") ? ". The cluster may be out of disk space or memory; see: " + remote.localShellCommand(List.of("doctor")) : ""));
+                            + reason.getMessage()
+                            + (String.valueOf(reason.getMessage()).contains("[10023]")
+                                    ? ". The cluster may be out of disk space or memory; see: "
+                                            + remote.localShellCommand(List.of("doctor"))
+                                    : ""));
         }
     }
 }

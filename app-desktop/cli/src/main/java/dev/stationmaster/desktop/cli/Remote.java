@@ -193,17 +193,22 @@ final class Remote {
 
     /// Its brokers. The supervisor has their addresses, but only the API has their host name for TLS.
     StationClient brokers() throws InterruptedException {
-try {
-return connectBrokers();
-} catch (ClusterException failure) {
-if (!failure.text().contains("Authorization Violation")) {
-throw failure;
-}
-throw ClusterException.failed(failure.code(), failure.text() + ". " + (hasKind(UserKind.MANAGEMENT) ? "This command needs an application user; " + user + " is a management user" : checkPassword()));
-}
-}
+        try {
+            return connectBrokers();
+        } catch (ClusterException failure) {
+            if (!failure.text().contains("Authorization Violation")) {
+                throw failure;
+            }
+            throw ClusterException.failed(
+                    failure.code(),
+                    failure.text() + ". "
+                            + (hasKind(UserKind.MANAGEMENT)
+                                    ? "This command needs an application user; " + user + " is a management user"
+                                    : checkPassword()));
+        }
+    }
 
-private StationClient connectBrokers() throws InterruptedException {
+    private StationClient connectBrokers() throws InterruptedException {
         if (isLocal()) {
             SupervisedCluster.Access local = local();
             if ("http".equals(local.root().api().getScheme())) {
@@ -258,26 +263,27 @@ private StationClient connectBrokers() throws InterruptedException {
     /// What to check after the management API has rejected the login.
     String loginAdvice() {
         if (hasKind(UserKind.APPLICATION)) {
-return "This command needs a management user; " + user + " is an application user, which can run produce and consume";
-}
-return checkPassword() + (user == null ? "" : ". An application user cannot log in to the management API");
-}
+            return "This command needs a management user; " + user
+                    + " is an application user, which can run produce and consume";
+        }
+        return checkPassword() + (user == null ? "" : ". An application user cannot log in to the management API");
+    }
 
-private String checkPassword() {
-return "Check the user, and the password" + (found == null ? "" : " from " + found.source());
-}
+    private String checkPassword() {
+        return "Check the user, and the password" + (found == null ? "" : " from " + found.source());
+    }
 
-/// False if it is unknown. Only the owner of a local cluster can look the user up.
-private boolean hasKind(UserKind kind) {
-if (user == null || user.equalsIgnoreCase("root") || !isLocal()) {
-return false;
-}
-try (ApiClient asRoot = lookups()) {
-return asRoot.send(UserEndpoints.GET.call(user)).kind() == kind;
-} catch (LinkException _) {
-return false;
-}
-}
+    /// False if it is unknown. Only the owner of a local cluster can look the user up.
+    private boolean hasKind(UserKind kind) {
+        if (user == null || user.equalsIgnoreCase("root") || !isLocal()) {
+            return false;
+        }
+        try (ApiClient asRoot = lookups()) {
+            return asRoot.send(UserEndpoints.GET.call(user)).kind() == kind;
+        } catch (LinkException _) {
+            return false;
+        }
+    }
 
     /// The data directory, where the command is given by who owns it and names nobody else.
     Optional<DataDirectory> owned() {

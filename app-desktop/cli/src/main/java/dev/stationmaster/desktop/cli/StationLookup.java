@@ -41,11 +41,13 @@ final class StationLookup {
 
     /// Other stations whose names differ by a typo; none if they cannot be listed.
     static List<String> similar(ApiClient api, String station) {
-        
+
         try {
             StationsView all = StationsView.all(
                     after -> api.send(StationEndpoints.LIST.call().queryIfSet(StationEndpoints.AFTER, after)));
-            return misspellings(station, all.stations().stream()
+            return misspellings(
+                    station,
+                    all.stations().stream()
                             .map(row -> row.queue() == null
                                     ? row.name()
                                     : row.queue().label())
@@ -56,12 +58,16 @@ final class StationLookup {
     }
 
     /// The names that differ from this one by a typo.
-static List<String> misspellings(String name, List<String> names) {
-String pattern = family(name);
-return Suggestions.similar(name, names.stream().filter(other -> !family(other).equalsIgnoreCase(pattern)).toList());
-}
+    static List<String> misspellings(String name, List<String> names) {
+        String pattern = family(name);
+        return Suggestions.similar(
+                name,
+                names.stream()
+                        .filter(other -> !family(other).equalsIgnoreCase(pattern))
+                        .toList());
+    }
 
-/// The same for siblings such as `orders-1` and `orders-2`, or `orders-eu` and `orders-us`, which are no typos.
+    /// The same for siblings such as `orders-1` and `orders-2`, or `orders-eu` and `orders-us`, which are no typos.
     private static String family(String name) {
         return name.replaceAll("[0-9]+", "0").replaceFirst("[-_.][A-Za-z]{1,2}$", "-x");
     }

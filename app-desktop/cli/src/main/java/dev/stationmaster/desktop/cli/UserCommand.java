@@ -75,20 +75,26 @@ final class UserCommand extends CommandGroup {
         private boolean nothing;
 
         /// A station may be created later, so only a name that resembles another is suspect.
-void warnOfMisspellings(ApiClient api) {
-Stream.of(read, write, publish, denyRead, denyWrite).flatMap(List::stream).distinct().filter(NewGroupEffect::isToken).forEach(name -> {
-try {
-StationLookup.requireExists(api, name);
-} catch (LinkException _) {
-List<String> similar = StationLookup.similar(api, name);
-if (!similar.isEmpty()) {
-Output.stderr().printNotice("Station " + name + " does not exist" + Suggestions.didYouMean(similar));
-}
-}
-});
-}
+        void warnOfMisspellings(ApiClient api) {
+            Stream.of(read, write, publish, denyRead, denyWrite)
+                    .flatMap(List::stream)
+                    .distinct()
+                    .filter(NewGroupEffect::isToken)
+                    .forEach(name -> {
+                        try {
+                            StationLookup.requireExists(api, name);
+                        } catch (LinkException _) {
+                            List<String> similar = StationLookup.similar(api, name);
+                            if (!similar.isEmpty()) {
+                                Output.stderr()
+                                        .printNotice("Station " + name + " does not exist"
+                                                + Suggestions.didYouMean(similar));
+                            }
+                        }
+                    });
+        }
 
-Optional<Role> role() {
+        Optional<Role> role() {
             Stream<String> publishOnly = publish.stream()
                     .map(pattern -> TopicPattern.isTopic(pattern) ? pattern : NamePatterns.PUBLISH_ONLY + pattern);
             Role role =
@@ -179,7 +185,7 @@ Optional<Role> role() {
                 .build();
         try (ApiClient api = remote.connect()) {
             UserRequest.Done done = api.send(UserEndpoints.CREATE.call().body(request));
-words.warnOfMisspellings(api);
+            words.warnOfMisspellings(api);
             return say(
                     remote,
                     done,
@@ -230,7 +236,7 @@ words.warnOfMisspellings(api);
                             ? UserEndpoints.DELETE_ROLE.call(name)
                             : UserEndpoints.SET_ROLE.call(name).body(role));
             words.warnOfMisspellings(api);
-return say(remote, reply, followedBy(List.of("Updated user " + name + " (" + may(role) + ")."), impact));
+            return say(remote, reply, followedBy(List.of("Updated user " + name + " (" + may(role) + ")."), impact));
         }
     }
 

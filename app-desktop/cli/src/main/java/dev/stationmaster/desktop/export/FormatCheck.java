@@ -1,9 +1,9 @@
 package dev.stationmaster.desktop.export;
-import java.util.List;
 
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.contract.ReplayUpload.Content;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -139,14 +139,18 @@ final class FormatCheck {
     }
 
     /// A table without sequences is not an export, so its other columns are the user's data.
-void checkColumns(List<String> columns) {
-List<String> others = columns.stream().filter(name -> !name.isEmpty() && !Content.FIELDS.contains(name)).toList();
-if (file.format() == null && !others.isEmpty() && !columns.contains("sequence")) {
-throw new InvalidInputException("its columns " + ImportSummary.shortened(String.join(", ", others)) + " would not be sent. Convert the table to JSON Lines to send whole rows. " + file.advise(ImportFormat.EXPORT, "ignore them"));
-}
-}
+    void checkColumns(List<String> columns) {
+        List<String> others = columns.stream()
+                .filter(name -> !name.isEmpty() && !Content.FIELDS.contains(name))
+                .toList();
+        if (file.format() == null && !others.isEmpty() && !columns.contains("sequence")) {
+            throw new InvalidInputException("its columns " + ImportSummary.shortened(String.join(", ", others))
+                    + " would not be sent. Convert the table to JSON Lines to send whole rows. "
+                    + file.advise(ImportFormat.EXPORT, "ignore them"));
+        }
+    }
 
-/// Checks that the `payload` of an export's record is meant as Base64.
+    /// Checks that the `payload` of an export's record is meant as Base64.
     ///
     /// @param isMarked whether the record has fields that only an export writes
     void checkPayload(Content message, boolean isMarked) {

@@ -126,7 +126,7 @@ final class ImportReader {
                     header = nextText(lines);
                 }
                 csv = Optional.ofNullable(header).flatMap(CsvRows::ofHeader);
-csv.ifPresent(rows -> check.checkColumns(rows.columns()));
+                csv.ifPresent(rows -> check.checkColumns(rows.columns()));
             } catch (InvalidInputException e) {
                 throw located("Line " + row, e);
             }
@@ -223,7 +223,8 @@ csv.ifPresent(rows -> check.checkColumns(rows.columns()));
     private InvalidInputException unknownText(InvalidInputException notJson) {
         return new InvalidInputException(
                 notJson.getMessage() + ", and is not a CSV header with 'text' or 'payload'. "
-                        + file.advise(ImportFormat.LINES, "send each line as it is, also a table's header"), notJson);
+                        + file.advise(ImportFormat.LINES, "send each line as it is, also a table's header"),
+                notJson);
     }
 
     private static Content ofText(String payload) {

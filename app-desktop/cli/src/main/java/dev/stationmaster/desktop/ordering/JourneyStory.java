@@ -250,7 +250,10 @@ public final class JourneyStory {
         } else if (view.groups().stream().allMatch(JourneyStory::isComplete)) {
             record = view.groups().stream().allMatch(line -> line.steps().isEmpty())
                     ? t("journey.record.undelivered")
-                    : t(view.groups().stream().anyMatch(this::lacksResend) ? "journey.record.resent" : "journey.record.whole");
+                    : t(
+                            view.groups().stream().anyMatch(this::lacksResend)
+                                    ? "journey.record.resent"
+                                    : "journey.record.whole");
         } else if (view.groups().stream().allMatch(line -> isComplete(line) || mayBeUndelivered(line))) {
             List<String> groups = view.groups().stream()
                     .filter(this::mayBeUndelivered)
@@ -270,11 +273,11 @@ public final class JourneyStory {
     }
 
     /// A resend is a delivery of its own, which the trace of the original may not have.
-private boolean lacksResend(JourneyView.Line line) {
-return disposition(line).equals("resent") && last(line, What.ACKED).isEmpty();
-}
+    private boolean lacksResend(JourneyView.Line line) {
+        return disposition(line).equals("resent") && last(line, What.ACKED).isEmpty();
+    }
 
-private boolean mayBeUndelivered(JourneyView.Line line) {
+    private boolean mayBeUndelivered(JourneyView.Line line) {
         return line.steps().isEmpty() && WITHOUT_DELIVERY.contains(disposition(line));
     }
 

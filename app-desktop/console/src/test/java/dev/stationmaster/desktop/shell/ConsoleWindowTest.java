@@ -282,7 +282,7 @@ class ConsoleWindowTest extends WindowTest {
     void theHolderOfTheStandardPortsAndItsSuccessorAreNamed(FxRobot robot) {
         seen(robot, "#act-node-1-kill");
         assertThat(robot.lookup("#cluster-standard-ports").<Label>query().getText())
-                .isEqualTo("Node 1 holds the standard ports 6666, 7770, 1883, 5672.");
+                .isEqualTo("Node 1 holds the standard ports.");
         robot.interact(() -> robot.lookup("#act-node-1-kill").queryButton().fire());
         seen(robot, "#dialog-act");
         assertThat(robot.lookup(".dialog-text").<Label>query().getText())

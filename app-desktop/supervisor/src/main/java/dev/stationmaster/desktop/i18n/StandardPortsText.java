@@ -19,6 +19,11 @@ public final class StandardPortsText {
                 + (ports.closed().isEmpty() ? "" : " " + t("ports.standard.closed", list(ports.closed())));
     }
 
+    /// Names the ports only if something is unusual.
+    public static String brief(StandardPorts ports) {
+        return ports.node() == 1 && ports.closed().isEmpty() ? t("ports.standard.usual") : of(ports);
+    }
+
     static String list(List<Integer> ports) {
         return ports.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }

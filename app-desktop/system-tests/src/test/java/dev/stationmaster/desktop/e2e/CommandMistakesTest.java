@@ -74,18 +74,21 @@ class CommandMistakesTest {
     }
 
     @Test
-void aMisspelledOrPausedGroupAndAMisspelledRightAreReported() {
-succeed("consume mistake-parcels -g shipping --wait 0.1");
-await().until(() -> run("stations").out().contains("mistake-parcels"));
+    void aMisspelledOrPausedGroupAndAMisspelledRightAreReported() {
+        succeed("consume mistake-parcels -g shipping --wait 0.1");
+        await().until(() -> run("stations").out().contains("mistake-parcels"));
 
-assertThat(succeed("consume mistake-parcels -g shiping --wait 0.1").err()).contains("Did you mean 'shipping'?");
-assertThat(succeed("user add mistake-ann --read mistake-parcles").err()).contains("Did you mean 'mistake-parcels'?");
+        assertThat(succeed("consume mistake-parcels -g shiping --wait 0.1").err())
+                .contains("Did you mean 'shipping'?");
+        assertThat(succeed("user add mistake-ann --read mistake-parcles").err())
+                .contains("Did you mean 'mistake-parcels'?");
 
-await().until(() -> run("group pause shipping -s mistake-parcels").exit() == 0);
-assertThat(succeed("consume mistake-parcels -g shipping --wait 0.1").err()).contains("is paused");
-}
+        await().until(() -> run("group pause shipping -s mistake-parcels").exit() == 0);
+        assertThat(succeed("consume mistake-parcels -g shipping --wait 0.1").err())
+                .contains("is paused");
+    }
 
-@Test
+    @Test
     void errorsNameTheValueAndTheRemedy() {
         assertFails("station create mistake-wide --replicas 5", "--replicas is 5, but the cluster has");
         assertFails("station create Mistake/Name", "'Mistake/Name'", "Did you mean 'mistake-name'?");
@@ -95,19 +98,19 @@ assertThat(succeed("consume mistake-parcels -g shipping --wait 0.1").err()).cont
                         .exit())
                 .isZero();
         assertFails("peek mistake-any -u mistake-app --password " + PASSWORD, "is an application user");
-succeed("user add mistake-ops --kind management --new-password " + PASSWORD);
-assertFails("produce mistake-any x -u mistake-ops --password " + PASSWORD, "is a management user");
+        succeed("user add mistake-ops --kind management --new-password " + PASSWORD);
+        assertFails("produce mistake-any x -u mistake-ops --password " + PASSWORD, "is a management user");
     }
 
     @Test
-void helpWithAPercentSignPrintsNoWarning() {
-Product.Result help = Product.run(Duration.ofMinutes(2), Product.command("user", "add", "--help"));
+    void helpWithAPercentSignPrintsNoWarning() {
+        Product.Result help = Product.run(Duration.ofMinutes(2), Product.command("user", "add", "--help"));
 
-assertThat(help.out()).contains("%u").doesNotContain("%%");
-assertThat(help.err()).isEmpty();
-}
+        assertThat(help.out()).contains("%u").doesNotContain("%%");
+        assertThat(help.err()).isEmpty();
+    }
 
-@Test
+    @Test
     void aDashIsAStandardStream() {
         assertThat(runWithInput("memphis\none\ntwo\n", "produce mistake-piped - --password -")
                         .out())

@@ -43,6 +43,8 @@ class CommandStartupTest {
 
     @Test
     void produceLoadsNoHttpClient() throws IOException {
+        // The first one creates the station, and looks up its retention to report it.
+        loadedClasses("produce command-startup message");
         List<String> classes = loadedClasses("produce command-startup message");
 
         assertThat(classes).contains("io.nats.client.Nats").doesNotContain("java.net.http.HttpClient");

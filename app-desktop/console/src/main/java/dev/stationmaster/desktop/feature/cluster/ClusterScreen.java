@@ -243,7 +243,7 @@ public final class ClusterScreen implements Screen {
         steps.show(all);
         line.show(view.nodes(), current, model.busy(), clock.millis());
         StandardPorts ports = view.standardPorts();
-        standardPorts.setText(current && ports != null && all > 1 ? StandardPortsText.of(ports) : "");
+        standardPorts.setText(current && ports != null && all > 1 ? StandardPortsText.brief(ports) : "");
         placeServices();
 
         servicesDrawing.of(List.of(view.services(), current), () -> services(view, current));
