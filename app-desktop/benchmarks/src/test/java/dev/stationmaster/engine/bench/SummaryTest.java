@@ -53,7 +53,7 @@ class SummaryTest {
         warm.add(ServerKind.OURS, Map.of("messages/s", 300.0, Watch.SERVER_CPU, 2.5));
         warm.add(ServerKind.REFERENCE, Map.of("messages/s", 200.0, Watch.SERVER_CPU, 4.0));
 
-        summary.add(Table.all().getFirst(), ", nats.go", new Report.Rounds(), warm);
+        summary.add(Table.chosen(List.of("publish-128")).getFirst(), ", nats.go", new Report.Rounds(), warm);
 
         assertThat(printed())
                 .contains("| publish 128 B (messages/s), nats.go | 300 | - | 200 | - | 1.50 | 2.50 | 4.00 |");

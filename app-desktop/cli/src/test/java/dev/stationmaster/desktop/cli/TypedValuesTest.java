@@ -56,7 +56,7 @@ class TypedValuesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"age=1500ms", "age=0s", "age=", "age", "bytes=1,5GB", "bytes=-1", "messages=1k", "7d"})
+    @ValueSource(strings = {"age=1500ms", "age=0s", "age=", "age", "bytes=1,5GB", "bytes=-1", "messages=1k", "7"})
     void invalidRetentionIsAUsageErrorThatNamesTheOption(String typed) {
         assertThatThrownBy(() -> Retention.parse(typed))
                 .hasMessageContaining("--retention")
