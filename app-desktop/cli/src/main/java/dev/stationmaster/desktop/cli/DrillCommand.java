@@ -48,7 +48,7 @@ final class DrillCommand implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "N", description = "Duration of the fault (default: ${DEFAULT-VALUE}).")
     private int seconds = Fault.SECONDS_DEFAULT;
 
-    @Option(names = "--yes", description = "Run the drill. Without it, only show what would happen.")
+    @Option(names = "--yes", description = "Run the drill. Without it, show what would happen, and ask on a terminal.")
     private boolean yes;
 
     @Override
@@ -62,9 +62,8 @@ final class DrillCommand implements Callable<Integer> {
                 .credentials())) {
             DrillPlan plan = DrillPlan.of(link.cluster(), fault, target, seconds);
             if (!yes) {
-                throw ClusterException.wrongUsage(
-                        String.join(" ", plan.consequences()) + " No changes were made. Add --yes to run the drill");
-            }
+common.confirmation().require(String.join(" ", plan.consequences()), "No changes were made. Add --yes to run the drill");
+}
             Output progress = common.json() ? Output.stderr() : Output.stdout();
             plan.consequences().forEach(progress::println);
             DrillReport report = new LocalDrills(data, link).run(plan, new Strip(progress));

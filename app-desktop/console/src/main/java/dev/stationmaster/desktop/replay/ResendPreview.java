@@ -2,7 +2,7 @@ package dev.stationmaster.desktop.replay;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
-import dev.stationmaster.desktop.i18n.ConsumersLabel;
+import dev.stationmaster.desktop.i18n.GroupLabel;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
@@ -16,10 +16,19 @@ import java.util.stream.Collectors;
 ///
 /// @param warning what the user should know before sending; `""` for nothing
 /// @param needsKey whether a field has to stand for the partition key of some dead letters
-record ResendPreview(String text, String warning, boolean needsKey) {
+/// @param contents the format and the first message of a file; `""` for other sources
+record ResendPreview(String text, String warning, boolean needsKey, String contents) {
+    ResendPreview(String text, String warning, boolean needsKey) {
+        this(text, warning, needsKey, "");
+    }
+
+    ResendPreview withContents(String ofFile) {
+        return new ResendPreview(text, warning, needsKey, ofFile);
+    }
+
     /// @param note of a replay's dry run, which begins with the verb of its command
     static ResendPreview ofReplay(String note) {
-        return new ResendPreview(ConsumersLabel.inText(note).replaceFirst("^(Replay|Move) ", "Resend "), "", false);
+        return new ResendPreview(GroupLabel.inText(note).replaceFirst("^(Replay|Move) ", "Resend "), "", false);
     }
 
     /// Blocks for a dry run.
@@ -58,7 +67,7 @@ record ResendPreview(String text, String warning, boolean needsKey) {
         return t(
                 groups.isEmpty() ? "dead.move.readers.none" : "dead.move.readers",
                 StationName.of(station),
-                ConsumersLabel.ofAll(groups));
+                GroupLabel.ofAllConsumers(groups));
     }
 
     private static String summary(ResendPlacement placement, String checked) {

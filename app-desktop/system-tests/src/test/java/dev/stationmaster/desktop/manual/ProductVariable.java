@@ -12,6 +12,7 @@ public enum ProductVariable {
             "STATIONMASTER_PASSWORD STATIONMASTER_TOKEN STATIONMASTER_POSTGRES",
             "",
             "`--password`, `--token` and `--postgres`, kept out of the process list",
+            "CommandMistakesTest.thePasswordComesFromTheEnvironment",
             "ClusterVariablesTest.aStartUsesTheVariablesAndALaterOneTreatsEmptyOnesAsUnset",
             "ClusterVariablesTest.hostsInitTakesTheDatabaseFromVariables"),
     FIRST_PASSWORD(
@@ -264,7 +265,7 @@ public enum ProductVariable {
             Section.OTHER,
             "STATIONMASTER_BIN",
             "`stationmaster`",
-            "the program that the [JUnit and pytest examples](../integration-tests.md) run",
+            "the program that the [JUnit and pytest helpers](../integration-tests.md) run",
             "ClusterVariablesTest.thePytestExampleFindsTheProgram");
 
     enum Section {
