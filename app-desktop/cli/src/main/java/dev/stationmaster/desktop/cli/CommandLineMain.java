@@ -36,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
             UpCommand.class,
             DownCommand.class,
             RunCommand.class,
+            KeepCommand.class,
             RestartCommand.class,
             ScaleCommand.class,
             RebalanceCommand.class,

@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// A message as a word of the command line: `2/12388` is the message 12388 of partition 2.
+/// A message on the command line: `2/12388`, or `2:12388` as `follow` prints it, is message 12388 of partition 2.
 final class MessageWord implements ITypeConverter<MessagePlace> {
-    private static final Pattern WORD = Pattern.compile("(\\d{1,9})/(\\d{1,18})");
+    private static final Pattern WORD = Pattern.compile("(\\d{1,9})[/:](\\d{1,18})");
 
     @Override
     public MessagePlace convert(String word) {

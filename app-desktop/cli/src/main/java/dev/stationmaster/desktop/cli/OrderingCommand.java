@@ -34,7 +34,7 @@ final class OrderingCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             QueueArgument.loadLabels(api, remote);
             List<GroupVerdict> verdicts = new ArrayList<>();
-            AlignedRows table = new AlignedRows("GROUP", "GUARANTEE", "FINDINGS", "EVIDENCE");
+            Table table = new Table("GROUP", "GUARANTEE", "FINDINGS", "EVIDENCE");
             StationView view = api.send(StationEndpoints.GET.call(station).query(StationEndpoints.HISTORY, 1));
             for (StationView.Group group : view.groups()) {
                 OrderView order = api.send(GroupEndpoints.GET_ORDER.call(station, group.name()));
@@ -53,6 +53,7 @@ final class OrderingCommand extends CommandGroup {
 
     @Command(name = "info", mixinStandardHelpOptions = true, description = "Show a group's findings.")
     int info(@Mixin Remote remote, @Mixin GroupCommand.Which which) {
+        which.locate(remote);
         try (ApiClient api = remote.connect()) {
             QueueArgument.loadLabels(api, remote);
             OrderView view = api.send(which.call(GroupEndpoints.GET_ORDER));
@@ -73,7 +74,7 @@ final class OrderingCommand extends CommandGroup {
         } else if (view.lanes().size() > 1) {
             lines.add(t("order.across.partitions.text"));
         }
-        AlignedRows table = new AlignedRows("TIME", "PARTITION", "FINDING", "MESSAGES", "KEY", "MEMBER", "CAUSE");
+        Table table = new Table("TIME", "PARTITION", "FINDING", "MESSAGES", "KEY", "MEMBER", "CAUSE");
         for (OrderFinding finding : FindingText.newestFirst(view.findings())) {
             table.add(
                     Figures.dayMillis(finding.atMillis()),

@@ -53,7 +53,7 @@ final class ServiceCommand extends CommandGroup {
             AttentionView problems = link.allProblems();
             ServiceDirectory directory = ServiceQueries.directory(link);
             List<Summary> summaries = new ArrayList<>();
-            AlignedRows table = new AlignedRows("SERVICE", "INSTANCES", "LAG", "PROTOCOL", "STATUS");
+            Table table = new Table("SERVICE", "INSTANCES", "LAG", "PROTOCOL", "STATUS");
             for (Entry entry : directory.list(problems)) {
                 Service service = entry.service();
                 Summary summary = Summary.of(entry, problems);
@@ -132,7 +132,7 @@ final class ServiceCommand extends CommandGroup {
     }
 
     private static void addDetails(ServiceReport report, boolean listsConnections, List<String> lines) {
-        AlignedRows instances = new AlignedRows("NAME", "CLIENT", "SINCE", "UNACKNOWLEDGED", "ACK TIME");
+        Table instances = new Table("NAME", "CLIENT", "SINCE", "UNACKNOWLEDGED", "ACK TIME");
         for (ServiceReport.Instance instance : report.instances()) {
             instances.add(
                     ServiceText.name(instance),
@@ -141,11 +141,11 @@ final class ServiceCommand extends CommandGroup {
                     Figures.count(instance.unacknowledged()),
                     ServiceText.ackTime(instance));
         }
-        AlignedRows inputs = new AlignedRows("FROM", "GROUP", "MSGS/S", "LAG");
+        Table inputs = new Table("FROM", "GROUP", "MSGS/S", "LAG");
         for (Service.Link input : report.service().inputs()) {
             inputs.add(input.peer().label(), ServiceText.group(input), ServiceText.rate(input), ServiceText.lag(input));
         }
-        AlignedRows outputs = new AlignedRows("TO", "MSGS/S");
+        Table outputs = new Table("TO", "MSGS/S");
         report.service().outputs().forEach(output -> outputs.add(output.peer().label(), ServiceText.rate(output)));
         List<String> failures =
                 report.failures().stream().map(ServiceReport.Failure::text).toList();

@@ -33,7 +33,7 @@ final class SnippetCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             ConnectView view = addresses(api);
             List<Snippet> snippets = Snippets.of(view, PLACEHOLDER);
-            AlignedRows table = new AlignedRows("NAME", "FILE", "RUN");
+            Table table = new Table("NAME", "FILE", "RUN");
             snippets.forEach(snippet -> table.add(id(snippet), snippet.file(), snippet.run()));
             List<String> lines = new ArrayList<>(table.lines());
             Snippets.protocolsOff(view).forEach(protocol -> lines.add(protocol.title() + " is off in this cluster."));

@@ -53,7 +53,7 @@ final class TraceCommand implements Callable<Integer> {
     private List<String> lines(JourneyView view, JourneyStory story) {
         List<String> lines = new ArrayList<>();
         story.summary().ifPresent(summary -> lines.add(summary.text()));
-        AlignedRows events = new AlignedRows("TIME", "GROUP", "EVENT", "DETAILS");
+        Table events = new Table("TIME", "GROUP", "EVENT", "DETAILS");
         for (JourneyStory.Row row : story.rows()) {
             String group = row.group().isEmpty() ? "" : FollowText.group(station, row.group());
             events.add(Figures.dayMillis(row.atMillis()), group, row.what(), row.how());
