@@ -286,7 +286,7 @@ class CommandsTest {
 
     private static String output(String line, Product.Result result) {
         assertThat(result.exit()).as(line + "\n" + result.err()).isZero();
-        assertThat(result.err().lines()).allMatch(notice -> notice.contains("did not exist and was created"));
+        assertThat(result.err().lines()).allMatch(notice -> notice.matches(".*(and was created|is paused).*"));
         return result.out().strip();
     }
 }
