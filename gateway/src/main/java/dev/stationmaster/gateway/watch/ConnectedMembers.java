@@ -43,6 +43,14 @@ public record ConnectedMembers(List<Client> clients) {
         return clients.isEmpty() ? group.readers() : clients.size();
     }
 
+    /// Whether there are members, and all connected less than `ageMillis` ago. The database's clock may be ahead.
+    boolean areAllNew(long nowMillis, long ageMillis) {
+        return !clients.isEmpty()
+                && clients.stream()
+                        .allMatch(client ->
+                                Math.abs(nowMillis - client.updatedAt().toEpochMilli()) < ageMillis);
+    }
+
     /// Whether all members are Memphis SDKs, which pull from the partitions in turn.
     boolean readInTurn() {
         return !clients.isEmpty()

@@ -82,6 +82,10 @@ final class Diagnoses {
 
     /// Push consumers never pull, so deliveries and acks count too.
     private boolean isConsumed() {
+        // The silence before a member connected is not that member's.
+        if (members.areAllNew(nowMillis, IDLE_SILENCE_MILLIS)) {
+            return true;
+        }
         boolean isIdle = group.ackPending() == 0;
         long limit = PULL_SILENCE_MILLIS;
         if (members.count(group) == 0 && (isIdle || lag.isProblem())) {

@@ -1,4 +1,5 @@
 package dev.stationmaster.gateway.watch;
+import java.time.Instant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -151,6 +152,15 @@ class DiagnosesTest {
         group.isDelaying = true;
 
         assertThat(after(_ -> {}).kind()).isEqualTo(Kind.KEEPS_UP);
+    }
+
+    @Test
+    void aMemberIsNotBlamedForTheSilenceBeforeItConnected() {
+        group.member("b-1", 10).backlog(2, 1000).silenceMillis = 40_000;
+        group.connectedAt = Instant.ofEpochMilli(station.nowMillis() + 18_000);
+
+        assertThat(after(_ -> {}).kind()).isEqualTo(Kind.KEEPS_UP);
+        assertThat(after(_ -> {}).kind()).isEqualTo(Kind.NO_PULL);
     }
 
     @Test

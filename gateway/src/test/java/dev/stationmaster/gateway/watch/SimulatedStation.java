@@ -90,6 +90,7 @@ final class SimulatedStation {
         long redelivered;
         long maxAckPending = -1;
         long ageMillis;
+        Instant connectedAt = Instant.EPOCH;
         long silenceMillis;
         long pausedMillis;
         boolean isAcking = true;
@@ -190,7 +191,7 @@ final class SimulatedStation {
                 .findFirst()
                 .orElseThrow();
         List<Client> clients =
-                group(name).connected.stream().map(SimulatedStation::client).toList();
+                group(name).connected.stream().map(member -> client(member, group(name).connectedAt)).toList();
         return trends.status(NAME, figures, new ConnectedMembers(clients), nowMillis);
     }
 
@@ -231,7 +232,7 @@ final class SimulatedStation {
                 group.excused);
     }
 
-    private static Client client(String name) {
+    private static Client client(String name, Instant connectedAt) {
         return new Client(
                 NAME,
                 name,
@@ -243,7 +244,6 @@ final class SimulatedStation {
                 1,
                 true,
                 List.of(),
-                Instant.EPOCH,
-                Instant.EPOCH);
+                connectedAt, connectedAt);
     }
 }
