@@ -77,7 +77,7 @@ final class ExportCommand implements Callable<Integer> {
     @Option(
             names = "--partition",
             paramLabel = "N",
-            converter = PartitionOption.Reading.class,
+            converter = PartitionOption.class,
             description = "Export only this partition (default: all).")
     private int partition;
 

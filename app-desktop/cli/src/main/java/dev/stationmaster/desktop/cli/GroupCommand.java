@@ -174,7 +174,7 @@ final class GroupCommand extends CommandGroup {
             @Option(
                             names = "--partition",
                             paramLabel = "N",
-                            converter = PartitionOption.Changing.class,
+                            converter = PartitionOption.class,
                             description = "Reset only this partition (default: all).")
                     @Nullable
                     Integer partition,

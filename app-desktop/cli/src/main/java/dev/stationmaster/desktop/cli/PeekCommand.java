@@ -35,7 +35,7 @@ final class PeekCommand implements Callable<Integer> {
     @Option(
             names = "--partition",
             paramLabel = "N",
-            converter = PartitionOption.Reading.class,
+            converter = PartitionOption.class,
             description = "Read only this partition (default: all).")
     private int partition;
 

@@ -85,7 +85,7 @@ final class ReplayCommand implements Callable<Integer> {
     @Option(
             names = "--partition",
             paramLabel = "N",
-            converter = PartitionOption.Changing.class,
+            converter = PartitionOption.class,
             description = "Only this partition (default: all).")
     private @Nullable Integer partition;
 

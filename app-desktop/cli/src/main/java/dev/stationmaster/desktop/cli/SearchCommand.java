@@ -48,7 +48,7 @@ final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--partition",
             paramLabel = "N",
-            converter = PartitionOption.Reading.class,
+            converter = PartitionOption.class,
             description = "Search only this partition (default: all).")
     private int partition;
 

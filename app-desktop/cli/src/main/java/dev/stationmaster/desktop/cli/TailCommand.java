@@ -36,7 +36,7 @@ final class TailCommand implements Callable<Integer> {
     @Option(
             names = "--partition",
             paramLabel = "N",
-            converter = PartitionOption.Reading.class,
+            converter = PartitionOption.class,
             description = "Follow only this partition (default: all).")
     private int partition;
 

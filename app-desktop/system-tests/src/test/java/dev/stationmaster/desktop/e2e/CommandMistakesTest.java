@@ -70,9 +70,9 @@ class CommandMistakesTest {
         assertThat(succeed("dls resend " + id + " --set amout=8 --dry-run").err())
                 .contains("'amout' beside 'amount'");
         assertThat(run("group undo billing").err()).contains("UNDO_ID: 'billing' is not a whole number");
-        assertThat(run("replay mistake-dead --to-station mistake-dead --partition 0")
+        assertThat(succeed("replay mistake-dead --to-station mistake-dead --partition 0 --dry-run")
                         .err())
-                .contains("numbered from 1, but");
+                .contains("selects all");
         assertThat(succeed("search mistake-dead --partition 0").err()).contains("selects all");
         assertFails("station create mistake-short --retention 1m", "--idempotency-window");
         assertFails("delete mistake-dead 1/99 -y", "not found: 1/99");
