@@ -16,12 +16,28 @@ final class BatchWindow {
     /// hundreds of small messages, and a small batch would take an fsync that the following commands then miss.
     private static final int MATCHED_BYTES_MIN = 16 * 1024;
 
-    private static final int MATCHED_BYTES_MAX = 256 * 1024;
+    private static final int LOCAL_MATCHED_BYTES_MAX = 256 * 1024;
+    private static final int SMALL_BATCH_BYTES = 480 * 1024;
+
+    /// Nearly the largest entry, because each costs a round trip to other nodes. Six fit into a log file of Ratis.
+    private static final int LARGE_BATCH_BYTES = 680 * 1024;
 
     private final int secondBytes;
+    private final int matchedBytesMax;
+    private final int batchBytes;
 
     BatchWindow(GroupId group, int node) {
-        this.secondBytes = group.isOnlyOn(node) ? LOCAL_SECOND_BYTES : 1;
+        boolean isLocal = group.isOnlyOn(node);
+        this.secondBytes = isLocal ? LOCAL_SECOND_BYTES : 1;
+        this.matchedBytesMax = isLocal ? LOCAL_MATCHED_BYTES_MAX : LARGE_BATCH_BYTES;
+        this.batchBytes = isLocal ? SMALL_BATCH_BYTES : LARGE_BATCH_BYTES;
+    }
+
+    /// The size at which a batch is closed. A full one is an entry by itself, and is not copied together with others.
+    ///
+    /// @param hasUpload whether a large message is in flight, which others can pass only between batches
+    int batchBytes(boolean hasUpload) {
+        return hasUpload ? SMALL_BATCH_BYTES : batchBytes;
     }
 
     /// The waiting bytes that the next batch requires; [Long#MAX_VALUE] while the window is full.
@@ -33,6 +49,6 @@ final class BatchWindow {
         };
         return bytesInFlight < MATCHED_BYTES_MIN
                 ? byCount
-                : Math.max(byCount, Math.min(bytesInFlight, MATCHED_BYTES_MAX));
+                : Math.max(byCount, Math.min(bytesInFlight, matchedBytesMax));
     }
 }

@@ -37,9 +37,6 @@ import org.slf4j.LoggerFactory;
 public final class Origin {
     private static final Logger LOG = LoggerFactory.getLogger(Origin.class);
 
-    /// A batch is closed at this size, so that a full one is an entry by itself and is not copied together with others.
-    static final int BATCH_BYTES = 480 * 1024;
-
     private static final long ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(4300);
     private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -202,7 +199,7 @@ public final class Origin {
     private long bytesBefore;
 
     private void begin(int bytes) {
-        if (!open.isEmpty() && open.bytes() + bytes > BATCH_BYTES) {
+        if (!open.isEmpty() && open.bytes() + bytes > window.batchBytes(uploads.hasInFlight())) {
             closeOpen();
         }
         bytesBefore = open.bytes();
@@ -218,7 +215,7 @@ public final class Origin {
         waitingBytes.addAndGet(more);
         long before = gatheredBytes;
         gatheredBytes += more;
-        if (bytes >= BATCH_BYTES) {
+        if (bytes >= window.batchBytes(uploads.hasInFlight())) {
             closeOpen();
         }
         return before < bytesRequired && gatheredBytes >= bytesRequired;

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 /// through the same window. What waits here
 /// counts as offered when a command was last applied, so it times out only when the uploads stall.
 ///
-/// [#add] and [#tryHold] are called from any thread under the origin's lock. The rest is for the pump, which holds that
-/// lock while it releases commands.
+/// [#add], [#tryHold] and [#hasInFlight] are called from any thread under the origin's lock. The rest is for the pump,
+/// which holds that lock while it releases commands.
 final class UploadQueue {
     private static final long WINDOW_BYTES_MIN = 1 << 20;
 
@@ -61,7 +61,7 @@ final class UploadQueue {
     private final Map<Long, Upload> lastByStream = new HashMap<>();
 
     private long windowBytes = WINDOW_BYTES_MIN;
-    private long inFlightBytes;
+    private final AtomicLong inFlightBytes = new AtomicLong();
     private long progressTicks;
 
     /// @param waitingBytes includes what waits here
@@ -80,7 +80,7 @@ final class UploadQueue {
     }
 
     boolean hasInFlight() {
-        return inFlightBytes > 0;
+        return inFlightBytes.get() > 0;
     }
 
     private Upload enqueue(long streamId) {
@@ -112,7 +112,7 @@ final class UploadQueue {
 
     /// Passes on what the window allows.
     void release() {
-        if (uploads.isEmpty() && inFlightBytes == 0) {
+        if (uploads.isEmpty() && !hasInFlight()) {
             windowBytes = WINDOW_BYTES_MIN;
         }
         releaseUpTo(windowBytes);
@@ -127,7 +127,7 @@ final class UploadQueue {
             Upload upload = uploads.getFirst();
             while (!upload.parts.isEmpty() || !upload.followers.isEmpty()) {
                 ArrayDeque<Waiting> next = upload.parts.isEmpty() ? upload.followers : upload.parts;
-                if (inFlightBytes > 0 && inFlightBytes + next.getFirst().bytes() > bytesMax) {
+                if (hasInFlight() && inFlightBytes.get() + next.getFirst().bytes() > bytesMax) {
                     return;
                 }
                 boolean hasOwnOutcome = upload.parts.size() <= 1;
@@ -142,9 +142,9 @@ final class UploadQueue {
     private void release(Waiting waiting, OutcomeHandler handler) {
         int bytes = waiting.bytes();
         long releasedTicks = ticker.getAsLong();
-        inFlightBytes += bytes;
+        inFlightBytes.addAndGet(bytes);
         pass(waiting, outcome -> {
-            inFlightBytes -= bytes;
+            inFlightBytes.addAndGet(-bytes);
             if (!endsSession.test(outcome)) {
                 onApplied(bytes, releasedTicks);
             }

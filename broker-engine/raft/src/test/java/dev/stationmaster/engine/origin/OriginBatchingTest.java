@@ -65,6 +65,15 @@ class OriginBatchingTest {
     void batchesGrowWithTheBytesInFlight() {
         open("r3-1");
 
+        publish(80, 32 * 1024);
+
+        assertThat(sent).extracting(Batch::count).containsExactly(1, 1, 2, 4, 8, 16, 21, 21);
+    }
+
+    @Test
+    void batchesForALocalLogStaySmaller() {
+        open("r1-1");
+
         publish(32, 32 * 1024);
 
         assertThat(sent).extracting(Batch::count).containsExactly(1, 1, 2, 4, 8, 8, 8);
