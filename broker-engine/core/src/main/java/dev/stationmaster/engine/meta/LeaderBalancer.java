@@ -18,9 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Spreads the leaderships of groups over the nodes while this node leads the meta group
-/// (architecture.md#raft-groups): one at a time,
-/// and only to nodes that have been there for a minute. Groups without streams have no load, and stay where they are.
-/// Confined to the thread of its duty.
+/// (architecture.md#raft-groups): one at a time, and only to nodes that have been available and have lost no leadership
+/// for a minute. Groups without streams have no load, and stay where they are. Confined to the thread of its duty.
 public final class LeaderBalancer {
     private static final Logger log = LoggerFactory.getLogger(LeaderBalancer.class);
     private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -33,6 +32,7 @@ public final class LeaderBalancer {
     private final BiConsumer<GroupId, Integer> handOver;
     private final Ticker ticker;
     private final Map<Integer, Long> upSince = new HashMap<>();
+    private final Map<GroupId, Integer> lastLeaders = new HashMap<>();
     private long notBefore;
 
     LeaderBalancer(
@@ -71,6 +71,7 @@ public final class LeaderBalancer {
                         !group.equals(GroupId.META) && groups.members(group).size() > 1)
                 .map(group -> new Led(group, groups.leader(group), groups.members(group)))
                 .toList();
+        led.forEach(this::trackLeader);
         Set<Integer> ready = ready(led, now);
         if (now - notBefore < 0) {
             return;
@@ -87,6 +88,16 @@ public final class LeaderBalancer {
             notBefore = now + BETWEEN_MOVES_NANOS;
             handOver.accept(move.group(), move.to());
         });
+    }
+
+    /// A frozen leader is replaced before its connections time out, and a transfer back to it would block the group.
+    private void trackLeader(Led led) {
+        if (led.leader() != 0) {
+            Integer previous = lastLeaders.put(led.group(), led.leader());
+            if (previous != null && previous != led.leader()) {
+                upSince.remove(previous);
+            }
+        }
     }
 
     /// Nodes that have been there without a break for long enough.

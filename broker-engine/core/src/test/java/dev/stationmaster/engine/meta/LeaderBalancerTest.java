@@ -7,7 +7,9 @@ import dev.stationmaster.engine.replication.GroupId;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -16,12 +18,13 @@ class LeaderBalancerTest {
 
     private final List<StreamRef> streams = new ArrayList<>();
     private final List<GroupId> transferred = new ArrayList<>();
+    private final Map<GroupId, Integer> leaders = new HashMap<>();
     private long nanos;
     private final LeaderBalancer balancer = new LeaderBalancer(
-            fake(GroupHost.class, (_, method, _) -> switch (method.getName()) {
+            fake(GroupHost.class, (_, method, arguments) -> switch (method.getName()) {
                 case "groups" -> GROUPS;
                 case "members" -> List.of(1, 2, 3);
-                case "leader" -> 1;
+                case "leader" -> leaders.getOrDefault((GroupId) arguments[0], 1);
                 default -> throw new UnsupportedOperationException(method.getName());
             }),
             fake(Directory.class, (_, _, _) -> streams),
@@ -42,6 +45,25 @@ class LeaderBalancerTest {
         balancer.look();
 
         assertThat(transferred).containsExactly(GROUPS.get(1));
+    }
+
+    @Test
+    void aNodeThatHasJustLostALeadershipGetsNoneForAMinute() {
+        GROUPS.forEach(this::addStream);
+        leaders.putAll(Map.of(GROUPS.get(1), 2, GROUPS.get(2), 3));
+        balancer.look();
+        nanos += TimeUnit.MINUTES.toNanos(2);
+        leaders.put(GROUPS.get(0), 0);
+        balancer.look();
+        leaders.put(GROUPS.get(0), 3);
+        balancer.look();
+
+        assertThat(transferred).isEmpty();
+
+        nanos += TimeUnit.MINUTES.toNanos(1);
+        balancer.look();
+
+        assertThat(transferred).hasSize(1);
     }
 
     private void addStream(GroupId group) {
