@@ -301,7 +301,8 @@ promise("semantics 10", async (t) => {
     const answer = await fetch(ready.rest + path, { method: "POST", headers, body: JSON.stringify(body) });
     return { status: answer.status, ...(await answer.json()) };
   };
-  const { jwt } = await post("/auth/authenticate", { username: "root", password: "memphis" });
+  const { jwt, status, message } = await post("/auth/authenticate", { username: "root", password: "memphis" });
+  eq(status, 200, `the login (${message})`);
   const produce = (query) => post(`/stations/${name}/produce/single?${query}`, { x: 1 }, jwt);
   // The partitions that Murmur3 with seed 31 gives, as the SDKs in Go and Python choose them.
   for (const [key, partition] of [["user-1", 3], ["a", 1], ["key", 2]]) {
