@@ -102,7 +102,18 @@ public final class MqttTestClient implements AutoCloseable {
 
     public MqttConnAckMessage connect(MqttMessageBuilders.ConnectBuilder connect) throws IOException {
         send(connect.build());
+        return awaitConnAck();
+    }
+
+    public MqttConnAckMessage awaitConnAck() throws IOException {
         return (MqttConnAckMessage) next(MqttMessageType.CONNACK);
+    }
+
+    public void sendAndEndOutput(MqttMessage... packets) throws IOException {
+        for (MqttMessage packet : packets) {
+            send(packet);
+        }
+        shutdownOutput();
     }
 
     /// @return the reason code of the acknowledgement; 0 for QoS 0

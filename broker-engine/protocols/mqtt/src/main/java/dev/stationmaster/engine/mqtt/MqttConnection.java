@@ -232,9 +232,29 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
         LoginDeadline.cancel(channel);
         framer.onLoggedIn();
         timers.startKeepAlive(keepAliveSeconds);
-        MqttSession opened = new MqttSession(services, this, identity, request, channel.eventLoop());
-        session = opened;
-        return opened.open();
+        CompletableFuture<Boolean> abandoned =
+                queue.isEmpty() ? InputProbe.hasEnded(channel) : CompletableFuture.completedFuture(false);
+        return abandoned.thenCompose(isAbandoned -> {
+            if (isAbandoned) {
+                endWithoutSession(request);
+            }
+            if (isClosed) {
+                return CompletableFuture.completedFuture(null);
+            }
+            MqttSession opened = new MqttSession(services, this, identity, request, channel.eventLoop());
+            session = opened;
+            return opened.open();
+        });
+    }
+
+    /// The client has left after its CONNECT, for example because this node was frozen. A session would displace the
+    /// client's next connection, and publish its will. The CONNACK is for a health check that has closed only its
+    /// output.
+    private void endWithoutSession(ConnectRequest request) {
+        if (!isClosed) {
+            writer.accept(false, request.isIdAssigned() ? request.clientId() : "", -1, services.packetBytesMax());
+            end(ClosedReason.CLIENT_CLOSED);
+        }
     }
 
     /// The session has written a successful CONNACK.

@@ -336,7 +336,7 @@ final class MqttSession implements ClientIdRegistry.Holder {
                     if (failure != null) {
                         connection.fail(failure);
                     } else if (!isHeld) {
-                        closeAsTakenOver("the session was taken over or ended while this node was unreachable");
+                        closeAsTakenOver("the session was taken over by another connection, or has ended");
                     }
                 });
     }
