@@ -1,11 +1,11 @@
 package dev.stationmaster.gateway.watch;
-import java.time.Instant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.gateway.contract.CatchUp;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.Diagnosis.Kind;
+import java.time.Instant;
 import java.util.Random;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;

@@ -190,8 +190,9 @@ final class SimulatedStation {
                 .filter(group -> group.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        List<Client> clients =
-                group(name).connected.stream().map(member -> client(member, group(name).connectedAt)).toList();
+        List<Client> clients = group(name).connected.stream()
+                .map(member -> client(member, group(name).connectedAt))
+                .toList();
         return trends.status(NAME, figures, new ConnectedMembers(clients), nowMillis);
     }
 
@@ -244,6 +245,7 @@ final class SimulatedStation {
                 1,
                 true,
                 List.of(),
-                connectedAt, connectedAt);
+                connectedAt,
+                connectedAt);
     }
 }
