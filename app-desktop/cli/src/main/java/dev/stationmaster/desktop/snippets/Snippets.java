@@ -187,9 +187,11 @@ public final class Snippets {
                 .collect(Collectors.joining(",", "--protocols ", ""));
     }
 
-    /// Many systems reject `pip install` outside a virtual environment.
+    /// Many systems reject `pip install` outside a virtual environment. With protobuf 6 or later, the SDK cannot
+    /// load a Protobuf schema.
     private static String pythonInstall() {
-        return (isWindows() ? "py" : "python3") + " -m venv venv\n" + venvProgram("pip") + " install memphis-py";
+        return (isWindows() ? "py" : "python3") + " -m venv venv\n" + venvProgram("pip")
+                + " install memphis-py \"protobuf<6\"";
     }
 
     private static String venvProgram(String name) {

@@ -83,7 +83,7 @@ class ConsoleViewCommandsTest {
                 .startsWith("import asyncio")
                 .contains("port=" + cluster.clientPort(1), "password=\"YOUR-PASSWORD\"")
                 .doesNotContain("pip install");
-        assertThat(snippet.err()).contains("pip install memphis-py");
+        assertThat(snippet.err()).contains("pip install memphis-py \"protobuf<6\"");
         assertThat(runAsText("snippet", "info", "node", "--show-password").out())
                 .contains('"' + password() + '"');
     }
