@@ -1,5 +1,5 @@
 @echo off
-rem Sets JAVA_HOME to the first JDK of 25 or newer, and MAVEN to mvn of the PATH or else the wrapper.
+rem Sets JAVA_HOME to the first JDK of 25 or newer, and MAVEN to mvn of the PATH if it is 3.10 or newer, or else the wrapper.
 rem Callers use setlocal without delayed expansion, which would remove each ! from a path.
 set "FOUND_JDK="
 if defined JAVA_HOME call :try_jdk "%JAVA_HOME%"
@@ -17,6 +17,7 @@ set "JAVA_HOME=%FOUND_JDK%"
 
 rem With its full path: a batch file that is called by a quoted name alone cannot find its own directory.
 for %%P in (mvn.cmd) do set "MAVEN=%%~$PATH:P"
+if defined MAVEN for %%V in (5 6 8 9) do if exist "%MAVEN%\..\..\lib\maven-core-3.%%V.*" set "MAVEN="
 if not defined MAVEN set "MAVEN=%~dp0..\mvnw.cmd"
 rem A build is too short for C2 to pay off. Maven's own libraries would make JDK 25 print warnings.
 set "MAVEN_OPTS=-XX:TieredStopAtLevel=1 %MAVEN_OPTS% --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"

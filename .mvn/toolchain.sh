@@ -44,7 +44,7 @@ say_no_jdk() {
   echo "$text" >&2
 }
 
-# Sets maven to `mvn` of the PATH when it is 3.8.7 or newer, else to the wrapper.
+# Sets maven to `mvn` of the PATH when it is 3.10 or newer, else to the wrapper.
 find_maven() {
   maven=$home/mvnw
   found=$(mvn -version 2>/dev/null) || found=
@@ -53,8 +53,7 @@ find_maven() {
   major=${found%%.*}
   rest=${found#*.}
   minor=${rest%%.*}
-  patch=${rest#*.}
-  [ -n "$found" ] && [ "$((${major:-0} * 1000000 + ${minor:-0} * 1000 + ${patch:-0}))" -ge 3008007 ] && maven=mvn
+  [ -n "$found" ] && [ "$((${major:-0} * 1000 + ${minor:-0}))" -ge 3010 ] && maven=mvn
   # A build is too short for C2 to pay off. Maven's own libraries would make JDK 25 print warnings.
   MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
   export MAVEN_OPTS

@@ -25,6 +25,7 @@
     <dependency><groupId>com.auth0</groupId><artifactId>java-jwt</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -28,7 +28,7 @@ jobs:
     runs-on: ubuntu-24.04
     # The parts install Debian 12 packages and Go programs, and need root with loop devices and namespaces.
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       options: --privileged --init --volume /dev:/dev
     timeout-minutes: 90
     env:
@@ -40,14 +40,17 @@ jobs:
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: '25', cache: maven }
       - uses: actions/setup-node@v5
-        with: { node-version: '22' }
+        with: { node-version: '26' }
       # Several parts take their tools from conda-forge.
       - uses: mamba-org/setup-micromamba@v3
       - name: Prepare the container
         run: |
           git config --global --add safe.directory "$PWD"
           apt-get update -qq
-          apt-get install -y -qq --no-install-recommends maven python3-pip python3-venv unzip
+          apt-get install -y -qq --no-install-recommends unzip
+          micromamba create -q -y -p /opt/python -c conda-forge "python=$(cat .python-version)" pip
+          echo /opt/python/bin >>"$GITHUB_PATH"
+          ./mvnw -B -version | sed -n 's,^Maven home: \(.*\),\1/bin,p' >>"$GITHUB_PATH"
       - name: Test
         run: ./verify --part ${{ matrix.part }} --seed "$GITHUB_RUN_ID"
       - name: Upload logs on failure

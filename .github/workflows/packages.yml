@@ -41,7 +41,7 @@ jobs:
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: '25', cache: maven }
       - uses: actions/setup-node@v5
-        with: { node-version: '22' }
+        with: { node-version: '26' }
 
       - name: Check that the tag matches the version
         if: startsWith(github.ref, 'refs/tags/v')
@@ -165,7 +165,7 @@ jobs:
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: '25', cache: maven }
       - uses: actions/setup-node@v5
-        with: { node-version: '22' }
+        with: { node-version: '26' }
       - name: Install the libraries for rendering
         if: runner.os == 'Linux'
         run: |

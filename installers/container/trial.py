@@ -201,7 +201,7 @@ def environment_of(service):
 def volumes_of(service, work):
     for volume in service["volumes"]:
         if isinstance(volume, str):
-            volume = dict(zip(("source", "target"), volume.split(":")))
+            volume = dict(zip(("source", "target"), volume.split(":"), strict=False))
         source = create_volume(work / volume["source"]) / volume.get("volume", {}).get("subpath", "")
         expect(source.is_dir(), f"the subpath {source} does not exist")
         yield f"{source}:{volume['target']}:{'ro' if volume.get('read_only') else 'rw'}"

@@ -24,11 +24,16 @@
         <!-- Generates only the messages of src/main/protobuf: the server declares its three methods itself. -->
         <groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <protoc>${protobuf.version}</protoc>
           <!-- Otherwise every build searches all libraries for .proto files. -->
           <ignoreProjectDependencies>true</ignoreProjectDependencies>
         </configuration>
         <executions><execution><goals><goal>generate</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+        <!-- The code that protoc generates falls through. -->
+        <configuration><compilerArgs combine.children="append"><arg>-Xlint:-fallthrough</arg></compilerArgs></configuration>
       </plugin>
     </plugins>
   </build>

@@ -8,8 +8,8 @@
   <packaging>pom</packaging>
   <properties>
     <jnats.version>2.20.5</jnats.version>
-    <junit.version>5.14.4</junit.version>
-    <junit-console.version>1.14.4</junit-console.version>
+    <junit.version>5.14.5</junit.version>
+    <junit-console.version>1.14.5</junit-console.version>
   </properties>
   <dependencies>
     <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId><version>${jnats.version}</version></dependency>

@@ -4,7 +4,7 @@
 prepare_jnats() {
   [ "$work/fetched" -nt "$here/jnats/pom.xml" ] && return
   find_maven
-  "$maven" -q -B -ntp -f "$here/jnats/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies \
+  "$maven" -q -B -ntp -f "$here/jnats/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
     -DoutputDirectory="$work/jars" >&2
   rm -rf "$work/src" "$work/classes"
   mkdir -p "$work/src/test/resources" "$work/classes"

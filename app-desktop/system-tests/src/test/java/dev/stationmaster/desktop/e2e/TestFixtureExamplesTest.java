@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TestFixtureExamplesTest {
     private static final String INSTALL_EXTENSION = """
             (cd "$3"; mvn -q -B -ntp -pl :stationmaster-junit package)
-            mvn -q -B -ntp org.apache.maven.plugins:maven-install-plugin:3.1.4:install-file \\
+            mvn -q -B -ntp org.apache.maven.plugins:maven-install-plugin:3.2.0:install-file \\
               "-Dfile=$3/app-desktop/junit/target/stationmaster-junit.jar"
             """;
 

@@ -160,9 +160,8 @@ final class EntrySender extends GrpcLogAppender {
         return Math.min(super.getHeartbeatWaitTimeMs(), Math.max(untilDue, untilRepeat));
     }
 
-    /// A follower whose checkpoint ends just before this log has all that it needs. Ratis would notify it for
-    /// ever, because the entry before the next one is purged, and it would reply each time that it has that
-    /// snapshot already.
+    /// A follower whose checkpoint ends just before this log has all that it needs. Ratis trusts the snapshot
+    /// index alone, which is 0 before any reply, and would append without comparing the previous entry.
     @Override
     public boolean shouldInstallSnapshot(boolean hasSnapshot) {
         FollowerInfo follower = getFollower();
@@ -171,7 +170,10 @@ final class EntrySender extends GrpcLogAppender {
                 && follower.getSnapshotIndex() == next - 1
                 && follower.getCommitIndex() >= next - 1
                 && isInLog(next);
-        return !continuesItsCheckpoint && super.shouldInstallSnapshot(hasSnapshot);
+        boolean isPreviousPurged = next > RaftLog.LEAST_VALID_LOG_INDEX
+                && next == getRaftLog().getStartIndex()
+                && getPrevious(next) == null;
+        return !continuesItsCheckpoint && (super.shouldInstallSnapshot(hasSnapshot) || isPreviousPurged);
     }
 
     /// Called under the lock that guards what is sent next.

@@ -213,7 +213,7 @@ final class GroupStateMachine extends BaseStateMachine {
         return CompletableFuture.runAsync(() -> tryWrite(mark::force), Thread::startVirtualThread);
     }
 
-    /// Ratis has just written the file without a checksum, and ignores a failure.
+    /// Ratis has just written the file without a checksum.
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         votes.onEntryCommitted();

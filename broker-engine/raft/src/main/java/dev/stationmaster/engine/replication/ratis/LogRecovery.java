@@ -50,6 +50,8 @@ final class LogRecovery {
                     "the only Raft log of group " + files.group() + " is damaged: " + damage.get());
         }
         repairConfiguration(files, log, checkpoint, members);
+        // Ratis would not open the group if this file were damaged, or named other members than the node does.
+        Files.deleteIfExists(files.bootstrapConfiguration());
 
         String reason = alone ? "" : found.lostEntries().orElse("");
         // The abstention must be durable before the repair removes the evidence.

@@ -93,6 +93,11 @@ public final class RaftFiles {
         return new ConfigurationFile(logDirectory());
     }
 
+    /// Ratis keeps the initial members here, without a checksum, until it applies a configuration entry.
+    Path bootstrapConfiguration() {
+        return logDirectory().resolve("raft-meta.bootstrap");
+    }
+
     /// The index before the first entry of the log; -1 if the log is empty.
     long indexBeforeLog() throws IOException {
         List<SegmentFile> segments = SegmentFile.list(logDirectory());

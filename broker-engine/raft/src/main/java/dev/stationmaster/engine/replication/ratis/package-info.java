@@ -2,7 +2,7 @@
 /// ours but hand an entry to the group's loop (architecture.md#threads).
 ///
 /// ## Upgrading Ratis
-/// Many classes here work around Ratis 3.3.0, and their comments say why. `RaftSettings` has the changed settings.
+/// Many classes here work around Ratis 3.3.1, and their comments say why. `RaftSettings` has the changed settings.
 ///
 /// 1. Check the assumptions below against the changes in Ratis.
 /// 2. To see whether a workaround can go, remove it and run its test. One without a test follows from Ratis' source.
@@ -28,9 +28,13 @@
 ///   which no replica opens.
 /// - `VoteFile`, `ConfigurationFile` (`LogRecoveryTest`): unknown properties and fields are ignored, and the
 ///   configuration is written before `notifyConfigurationChanged`.
+/// - `LogRecovery` deletes the file in which Ratis keeps the initial members (`OpeningGroupTest`):
+///   `ServerState.initialize` writes it again.
 /// - `LogDirectorySync`, and `ValidPrefix`, which rewrites the open file because Ratis counts what it reads from the
 ///   page cache as fsynced (no test): `DataApi.flush` precedes each fsync, and `DataApi.truncate` each truncation.
 /// - `NoBlindCommits` (`BlindCommitTest`): `ServerImplUtils.effectiveCommitIndex`.
+/// - `EntrySender` appends without a previous entry only after a confirmed checkpoint (`EntrySenderTest`):
+///   `LogAppender.shouldInstallSnapshot`.
 /// - `RecipientCheck`, `SenderCheck`, `PeersOnly` (`PeerIdentityTest`, `RaftTlsTest`): new request types must be added
 ///   to `RequestHeaderCheck` and `ElectionGate`.
 /// - `IntervalFlush` (`IntervalFlushTest`): `unsafeFlushOutStream`.
@@ -42,8 +46,8 @@
 ///   The open file's entries must stay in memory.
 /// - `LogPurge` (`LogPurgeTest`): `PurgeLog` deletes the oldest file first, and its failure does not fail the log.
 /// - `EntrySender` (`SilentPeersTest`, `CommitAnnouncementTest`, `LogPurgeTest`, `RaisedElectionTimeoutTest`): its
-///   superclasses `GrpcLogAppender` and `LogAppenderBase`, which also drop wake-ups, notify of a snapshot forever, and
-///   tie heartbeats to the election timeout.
+///   superclasses `GrpcLogAppender` and `LogAppenderBase`, which also drop wake-ups, and tie heartbeats to the election
+///   timeout.
 /// - `EntrySender` lowers the match index, because Ratis does not resend what a follower has acknowledged and lost
 ///   (`RaftRecoveryTest`): `FollowerInfoImpl.setSnapshotIndex`.
 /// - `EntrySender` builds a request again if a reply raises the next index meanwhile (`EntrySenderTest`):

@@ -52,6 +52,45 @@ class EntrySenderTest {
         }
     }
 
+    /// Ratis gives a follower the snapshot index 0 before it has heard of any snapshot.
+    @Test
+    void aFollowerWithoutACheckpointGetsNoEntriesWhosePredecessorIsPurged(@TempDir Path directory) throws Exception {
+        try (ThreeLogs group = ThreeLogs.startWithLeader(GroupId.META, directory, INTERVAL)) {
+            int leader = group.awaitLeader();
+            group.propose(leader, 1);
+            RaftServer.Division division =
+                    RatisLogsCloseTest.field(group.log(leader), "division", RaftServer.Division.class);
+            FollowerInfo follower = stub(FollowerInfo.class, (_, method, _) -> switch (method.getName()) {
+                case "getId" -> RaftPeerId.valueOf("follower");
+                case "getName" -> "follower";
+                case "getNextIndex" -> 1L;
+                case "getSnapshotIndex" -> 0L;
+                case "hasAttemptedToInstallSnapshot" -> false;
+                default -> throw new UnsupportedOperationException(method.getName());
+            });
+            EntrySender sender = new EntrySender(
+                    withFirstEntryPurged(division),
+                    stub(LeaderState.class, (_, _, _) -> false),
+                    follower,
+                    INTERVAL::toMillis,
+                    new MergedHeartbeats(_ -> 0));
+
+            assertThat(sender.shouldInstallSnapshot(true)).isTrue();
+        }
+    }
+
+    private static RaftServer.Division withFirstEntryPurged(RaftServer.Division division) {
+        RaftLog log = stub(RaftLog.class, (_, method, arguments) -> switch (method.getName()) {
+            case "getStartIndex" -> 1L;
+            case "getTermIndex" -> (long) arguments[0] == 0 ? null : method.invoke(division.getRaftLog(), arguments);
+            default -> method.invoke(division.getRaftLog(), arguments);
+        });
+        return stub(
+                RaftServer.Division.class,
+                (_, method, arguments) ->
+                        method.getName().equals("getRaftLog") ? log : method.invoke(division, arguments));
+    }
+
     /// Ratis asks for the snapshot index between its two reads of the next index. The reply arrives at that moment.
     private static FollowerInfo followerThatConfirms(long index) {
         AtomicLong nextIndex = new AtomicLong(index);

@@ -62,6 +62,22 @@ class OpeningGroupTest {
         }
     }
 
+    @Test
+    void aGroupOpensThoughTheFileWithItsInitialMembersIsDamaged() throws Exception {
+        NodeConfig config = config(directory, TestPorts.next());
+        RaftFiles files = new RaftFiles(config, GroupId.META);
+        files.create();
+        Files.write(files.bootstrapConfiguration(), new byte[0]);
+        RatisLogs logs = new RatisLogs(config);
+        logs.start();
+        try {
+            ReplicatedLog log = logs.open(GroupId.META, List.of(1), new CountingReplica());
+            await().atMost(Duration.ofMinutes(1)).until(log::isLeaderReady);
+        } finally {
+            logs.close();
+        }
+    }
+
     /// Says as node 2 that its log begins behind what node 1 has, and waits until node 1 has dealt with it.
     private static void tellOfSnapshot(ManagedChannel leader, RaftNames names) {
         RaftGroupId group = names.groupId(GroupId.META);
