@@ -27,7 +27,7 @@ public record FollowView(
 
     /// @param text the ID, in any case; it is not found as a part of a longer word or number. A whole `traceparent`
     ///     stands for its trace ID
-    /// @param from the `next()` of the previous page; empty or null to start
+    /// @param from `next` of the previous page; empty or null to start
     public record Query(String text, @Nullable String from) {
         public static final int LENGTH_MAX = 256;
     }
