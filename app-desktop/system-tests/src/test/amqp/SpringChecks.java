@@ -50,7 +50,7 @@ public final class SpringChecks {
                 case "transactions" -> checks.transactions();
                 case "retry" -> checks.retry();
                 case "rpc" -> checks.rpc();
-case "steady" -> checks.steady(Duration.ofSeconds(Long.parseLong(args[2])));
+                case "steady" -> checks.steady(Duration.ofSeconds(Long.parseLong(args[2])));
                 default -> throw new IllegalArgumentException("Unknown check " + args[1]);
             }
             checks.connections.destroy();
@@ -90,8 +90,8 @@ case "steady" -> checks.steady(Duration.ofSeconds(Long.parseLong(args[2])));
             expect("committed message", template.receiveAndConvert(output), expected);
         }
         container.stop();
-        expect("messages left", admin.getQueueInfo(queue).getMessageCount(), 0);
-        expect("further output", admin.getQueueInfo(output).getMessageCount(), 0);
+        expect("messages left", admin.getQueueInfo(queue).getMessageCount(), 0L);
+        expect("further output", admin.getQueueInfo(output).getMessageCount(), 0L);
     }
 
     /// A rejected message waits in a queue with a TTL and returns, and `x-death` counts the rounds.
@@ -121,7 +121,7 @@ case "steady" -> checks.steady(Duration.ofSeconds(Long.parseLong(args[2])));
         }
         container.stop();
         expect("further attempts", new ArrayList<>(attempts), List.of());
-        expect("messages left", admin.getQueueInfo(queue).getMessageCount(), 0);
+        expect("messages left", admin.getQueueInfo(queue).getMessageCount(), 0L);
     }
 
     private static long deaths(Message message, String queue, String reason) {

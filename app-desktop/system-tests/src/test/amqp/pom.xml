@@ -7,14 +7,14 @@
   <version>1</version>
   <packaging>pom</packaging>
   <properties>
-    <spring-amqp.version>3.2.8</spring-amqp.version>
-    <spring.version>6.2.12</spring.version>
-    <micrometer.version>1.14.12</micrometer.version>
+    <spring-amqp.version>4.2.1</spring-amqp.version>
+    <spring.version>7.1.1</spring.version>
+    <micrometer.version>1.18.1</micrometer.version>
   </properties>
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version>
+        <artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version>
         <configuration>
           <artifactItems>
             <artifactItem><groupId>org.springframework.amqp</groupId><artifactId>spring-amqp</artifactId><version>${spring-amqp.version}</version></artifactItem>
@@ -24,15 +24,14 @@
             <artifactItem><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${spring.version}</version></artifactItem>
             <artifactItem><groupId>org.springframework</groupId><artifactId>spring-core</artifactId><version>${spring.version}</version></artifactItem>
             <artifactItem><groupId>org.springframework</groupId><artifactId>spring-expression</artifactId><version>${spring.version}</version></artifactItem>
-            <artifactItem><groupId>org.springframework</groupId><artifactId>spring-jcl</artifactId><version>${spring.version}</version></artifactItem>
+            <artifactItem><groupId>commons-logging</groupId><artifactId>commons-logging</artifactId><version>1.4.0</version></artifactItem>
             <artifactItem><groupId>org.springframework</groupId><artifactId>spring-messaging</artifactId><version>${spring.version}</version></artifactItem>
             <artifactItem><groupId>org.springframework</groupId><artifactId>spring-tx</artifactId><version>${spring.version}</version></artifactItem>
-            <artifactItem><groupId>org.springframework.retry</groupId><artifactId>spring-retry</artifactId><version>2.0.12</version></artifactItem>
             <artifactItem><groupId>io.micrometer</groupId><artifactId>micrometer-commons</artifactId><version>${micrometer.version}</version></artifactItem>
             <artifactItem><groupId>io.micrometer</groupId><artifactId>micrometer-observation</artifactId><version>${micrometer.version}</version></artifactItem>
-            <artifactItem><groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId><version>5.22.0</version></artifactItem>
-            <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.36</version></artifactItem>
-            <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version></artifactItem>
+            <artifactItem><groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId><version>5.39.0</version></artifactItem>
+            <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></artifactItem>
+            <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.20</version></artifactItem>
           </artifactItems>
         </configuration>
       </plugin>
