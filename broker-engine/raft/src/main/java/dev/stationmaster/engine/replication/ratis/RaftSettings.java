@@ -91,6 +91,8 @@ final class RaftSettings {
         GrpcConfigKeys.Server.setHeartbeatChannel(properties, true);
         GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(ENTRY_LIMIT + (2 << 20)));
         GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 16);
+        // The default of 1 MB holds only one full entry, so the next would wait for a window update.
+        GrpcConfigKeys.setFlowControlWindow(properties, SizeInBytes.valueOf("4MB"));
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, seconds(3));
         RaftServerConfigKeys.Rpc.setSlownessTimeout(properties, seconds(60));
         // After failed requests a leader sleeps, and a reply does not wake it. With the default of 5 s, a follower
