@@ -51,8 +51,8 @@ public final class AmqpComparison {
                     "Expected: declare|rate URL RABBITMQ_URL [COUNT [PAIRS [PIDS PEER_PIDS]]], or queues URL RABBITMQ_URL [COUNT [NODE_PID]]");
             System.exit(2);
         }
-        var ours = new Broker("Stationmaster", URI.create(args[1]), Map.of());
-        var rabbit = new Broker("RabbitMQ", URI.create(args[2]), QUORUM);
+        var ours = new Broker("Stationmaster", BrokerUrl.fromArgument(args[1]), Map.of());
+        var rabbit = new Broker("RabbitMQ", BrokerUrl.fromArgument(args[2]), QUORUM);
         var pairs = new AlternatedPairs(rabbit.name(), number(args, 4, 5));
         switch (args[0]) {
             case "declare" -> {

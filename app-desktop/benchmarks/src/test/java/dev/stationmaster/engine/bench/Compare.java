@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.bench;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ public final class Compare {
         try {
             options = Options.parse(words);
             works = Table.chosen(options.works());
+            requireExecutable(options.program());
+            requireExecutable(options.against());
         } catch (IllegalArgumentException wrong) {
             System.err.println("bench broker compare: " + wrong.getMessage());
             System.exit(WRONG_USAGE);
@@ -41,6 +44,17 @@ public final class Compare {
             holds = false;
         }
         System.exit(holds ? 0 : 1);
+    }
+
+    /// A name without a directory is looked up in the PATH.
+    static void requireExecutable(Path program) {
+        boolean isFound = program.getParent() == null
+                ? ServerKind.findProgram(program.toString()).isPresent()
+                : Files.isRegularFile(program) && Files.isExecutable(program);
+        if (!isFound) {
+            throw new IllegalArgumentException("The program " + program + " was not found"
+                    + (ServerKind.isStationmaster(program) ? "" : ". Install it with .ci/install-tools nats-server"));
+        }
     }
 
     private boolean run(List<Work> works) throws Exception {

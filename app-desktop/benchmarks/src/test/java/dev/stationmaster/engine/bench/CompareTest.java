@@ -3,7 +3,10 @@ package dev.stationmaster.engine.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CompareTest {
     @Test
@@ -24,6 +27,26 @@ class CompareTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> parse("--warm-up 5s"))
                 .withMessage("--warm-up 5s (expected: a whole number, 0 or more)");
+    }
+
+    @Test
+    void aMissingProgramIsNamed(@TempDir Path directory) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Compare.requireExecutable(directory.resolve("nats-server")))
+                .withMessageEndingWith("nats-server was not found. Install it with .ci/install-tools nats-server");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Compare.requireExecutable(Path.of("stationmaster-missing")))
+                .withMessage("The program stationmaster-missing was not found");
+    }
+
+    @Test
+    void aBrokerUrlNeedsAHost() {
+        assertThat(BrokerUrl.parse("mqtt://127.0.0.1:1884")).hasPort(1884);
+        for (String url : List.of("", "localhost:1884", "mqtt://:1884", "mqtt://a b")) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> BrokerUrl.parse(url))
+                    .withMessageStartingWith("The URL '" + url + "' is invalid");
+        }
     }
 
     private static Options parse(String arguments) {

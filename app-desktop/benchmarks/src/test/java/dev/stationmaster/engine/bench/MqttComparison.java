@@ -31,8 +31,8 @@ public final class MqttComparison {
             System.err.println("Expected: subscribe|fan-out|rate URL MOSQUITTO_URL [COUNT [PAIRS [PIDS PEER_PIDS]]]");
             System.exit(2);
         }
-        URI ours = URI.create(args[1]);
-        URI mosquitto = URI.create(args[2]);
+        URI ours = BrokerUrl.fromArgument(args[1]);
+        URI mosquitto = BrokerUrl.fromArgument(args[2]);
         var pairs = new AlternatedPairs("Mosquitto", number(args, 4, 5));
         if (args[0].equals("subscribe")) {
             int filters = number(args, 3, 5_000);

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.bench;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The sides of a comparison.
@@ -33,12 +34,15 @@ enum ServerKind {
 
     /// The nats-server of the PATH, of Go's folder, or Debian's, which is kept where a user's PATH may not look.
     static Path natsServer() {
+        return findProgram("nats-server").orElse(Path.of("nats-server"));
+    }
+
+    static Optional<Path> findProgram(String name) {
         String path =
                 System.getenv().getOrDefault("PATH", "") + ":" + System.getProperty("user.home") + "/go/bin:/usr/sbin";
         return Stream.of(path.split(":"))
-                .map(folder -> Path.of(folder, "nats-server"))
+                .map(folder -> Path.of(folder, name))
                 .filter(Files::isExecutable)
-                .findFirst()
-                .orElse(Path.of("nats-server"));
+                .findFirst();
     }
 }
