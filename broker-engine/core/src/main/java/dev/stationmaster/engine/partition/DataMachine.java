@@ -257,6 +257,11 @@ public final class DataMachine implements GroupMachine, Partitions {
     }
 
     @Override
+    public FileFlush takeGrownFiles() {
+        return streams.takeGrownFiles();
+    }
+
+    @Override
     public void onCheckpointDurable() {
         streams.onCheckpointDurable();
         directories.onCheckpointDurable();

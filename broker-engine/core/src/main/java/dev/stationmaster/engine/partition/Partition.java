@@ -182,6 +182,10 @@ public final class Partition implements PartitionView {
         return files.dirtyFiles();
     }
 
+    Optional<FlushTarget> takeGrownFile() {
+        return files.segments().takeGrownFile();
+    }
+
     /// A checkpoint with this image is durable: files that it does not name are unlinked. Tokens of images that never
     /// became durable may be left out.
     public void onCheckpointDurable(long image) {

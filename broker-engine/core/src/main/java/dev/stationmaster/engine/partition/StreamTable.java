@@ -207,6 +207,12 @@ final class StreamTable {
         return () -> files.forEach(FlushTarget::flush);
     }
 
+    GroupMachine.FileFlush takeGrownFiles() {
+        List<FlushTarget> files = new ArrayList<>();
+        streams.values().forEach(stream -> stream.partition().takeGrownFile().ifPresent(files::add));
+        return () -> files.forEach(FlushTarget::flush);
+    }
+
     void onCheckpointDurable() {
         for (Imaged image : imaged) {
             if (!image.stream.isDeleted()) {

@@ -41,6 +41,11 @@ final class GroupCheckpoints {
 
     private static final long NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /// Files are also flushed after this much log. The log's fsyncs, and so all publishers, would otherwise wait while
+    /// a
+    /// checkpoint writes everything at once.
+    static final int EARLY_FLUSH_BYTES = 4 << 20;
+
     private final GroupLoop loop;
     private final CheckpointFile file;
     private final GroupMachine machine;
@@ -55,6 +60,7 @@ final class GroupCheckpoints {
     private @Nullable ReplicatedLog log;
     private long appliedBytes;
     private long bytesAtLast;
+    private long bytesAtFlush;
     private Position positionAtLast = Position.NONE;
     private long ticksAtLast;
     private boolean underWay;
@@ -128,7 +134,34 @@ final class GroupCheckpoints {
         appliedBytes += bytes;
         if (appliedBytes - bytesAtLast >= checkpointBytes) {
             begin();
+        } else if (appliedBytes - bytesAtFlush >= EARLY_FLUSH_BYTES) {
+            flushEarly();
         }
+    }
+
+    /// No checkpoint begins meanwhile: the system reports a failed write only once, so its own fsync would succeed.
+    private void flushEarly() {
+        if (underWay || loop.isBroken()) {
+            return;
+        }
+        underWay = true;
+        bytesAtFlush = appliedBytes;
+        GroupMachine.FileFlush files = machine.takeGrownFiles();
+        checkpointer.submit(() -> {
+            try {
+                files.run();
+            } catch (FileInUseException e) {
+                LOG.debug("[group {}] Left a file to the next checkpoint: {}", loop.group(), e.getMessage());
+            } catch (IOException | RuntimeException | Error e) {
+                LOG.error("[group {}] Failed to fsync a stream's file", loop.group(), e);
+                onFsyncFailed(e);
+            } finally {
+                loop.execute(() -> {
+                    underWay = false;
+                    beginIfAwaited();
+                });
+            }
+        });
     }
 
     /// Has the next periodic check begin a checkpoint.
@@ -179,6 +212,7 @@ final class GroupCheckpoints {
         requested = false;
         Position position = loop.appliedPosition();
         bytesAtLast = appliedBytes;
+        bytesAtFlush = appliedBytes;
         positionAtLast = position;
         ticksAtLast = loop.ticker();
         byte[] image = image();
@@ -261,10 +295,14 @@ final class GroupCheckpoints {
                     loop.group(),
                     position.index(),
                     e);
-            // What was written may be lost, and a second flush would not tell.
-            loop.onLogFailed("fsync failed: " + e.getMessage());
+            onFsyncFailed(e);
             return false;
         }
+    }
+
+    /// What was written may be lost, and a second flush would not tell.
+    private void onFsyncFailed(Throwable cause) {
+        loop.onLogFailed("fsync failed: " + cause.getMessage());
     }
 
     private void onWritten(boolean written, LogRetention.Checkpoint mark, @Nullable Runnable then) {
@@ -280,6 +318,10 @@ final class GroupCheckpoints {
         if (then != null) {
             then.run();
         }
+        beginIfAwaited();
+    }
+
+    private void beginIfAwaited() {
         if (afterNext != null || !observers.isEmpty()) {
             begin();
         }

@@ -95,6 +95,11 @@ public interface GroupMachine {
         return FileFlush.NOTHING;
     }
 
+    /// The files that have grown much since they were last flushed. The checkpointer flushes them between checkpoints.
+    default FileFlush takeGrownFiles() {
+        return FileFlush.NOTHING;
+    }
+
     /// A checkpoint that was captured with the last image is durable: what only older ones named may be unlinked.
     default void onCheckpointDurable() {}
 

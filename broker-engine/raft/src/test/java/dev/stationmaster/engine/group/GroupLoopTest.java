@@ -46,6 +46,7 @@ class GroupLoopTest {
     private volatile boolean leaderReady;
     private volatile boolean effectsFail;
     private volatile GroupMachine.FileFlush flush = GroupMachine.FileFlush.NOTHING;
+    private volatile GroupMachine.FileFlush earlyFlush = GroupMachine.FileFlush.NOTHING;
     private GroupLoop loop;
     private long index;
 
@@ -198,6 +199,55 @@ class GroupLoopTest {
     }
 
     @Test
+    void aCheckpointThatIsRequestedDuringAnEarlyFlushFollowsIt() {
+        requestCheckpointDuringEarlyFlush(GroupMachine.FileFlush.NOTHING);
+
+        await().atMost(PATIENCE).until(() -> loop.durablePosition().index() == index);
+        assertThat(loop.isBroken()).isFalse();
+    }
+
+    @Test
+    void aFileInUseIsLeftToTheCheckpoint() {
+        requestCheckpointDuringEarlyFlush(() -> {
+            throw new FileInUseException(directory, new IOException("sharing violation"));
+        });
+
+        await().atMost(PATIENCE).until(() -> loop.durablePosition().index() == index);
+        assertThat(loop.isBroken()).isFalse();
+    }
+
+    @Test
+    void noCheckpointFollowsAFailedEarlyFlush() throws InterruptedException {
+        requestCheckpointDuringEarlyFlush(() -> {
+            throw new IOException("Input/output error");
+        });
+
+        await().atMost(PATIENCE).until(loop::isBroken);
+        loop.close(10_000);
+        checkpointer.awaitSubmitted();
+        assertThat(loop.durablePosition().index()).isNegative();
+    }
+
+    private void requestCheckpointDuringEarlyFlush(GroupMachine.FileFlush result) {
+        CompletableFuture<Void> requested = new CompletableFuture<>();
+        earlyFlush = () -> {
+            heard.add("early flush");
+            requested.join();
+            result.run();
+        };
+        go.countDown();
+        int payloadBytes = GroupCheckpoints.EARLY_FLUSH_BYTES / 16;
+        for (int number = 1; number <= 16; number++) {
+            BatchBuilder builder = new BatchBuilder();
+            builder.addRaw(command("large"), new byte[payloadBytes], _ -> {}, 0);
+            apply(builder.build(GROUP, 1, 1, number, 0, builder.takeHandlers().size()));
+        }
+        await().atMost(PATIENCE).until(() -> heard.contains("early flush"));
+        var _ = loop.withNextCheckpoint(checkpointIndex -> checkpointIndex);
+        loop.execute(() -> requested.complete(null));
+    }
+
+    @Test
     void anEntryThatNeedsAnUnreadableSegmentRequestsASnapshot() {
         go.countDown();
 
@@ -235,6 +285,11 @@ class GroupLoopTest {
         @Override
         public FileFlush filesOfImage() {
             return flush;
+        }
+
+        @Override
+        public FileFlush takeGrownFiles() {
+            return earlyFlush;
         }
 
         @Override

@@ -40,6 +40,7 @@ final class AppendFile {
     private long written;
     private long length;
     private long durable;
+    private long flushedEarly;
     private @Nullable FileChannel channel;
     private boolean isReadOnly;
 
@@ -75,6 +76,16 @@ final class AppendFile {
 
     void onDurable(long upTo) {
         durable = Math.max(durable, upTo);
+    }
+
+    /// Whether at least `bytes` were written since the last checkpoint and since this last returned true. The caller
+    /// then flushes the file.
+    boolean tryStartEarlyFlush(long bytes) {
+        if (written - Math.max(durable, flushedEarly) < bytes) {
+            return false;
+        }
+        flushedEarly = written;
+        return true;
     }
 
     /// A buffer whose next `size` bytes are the file's next ones; the caller fills them all before any other call.

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongBinaryOperator;
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 public final class SegmentLog {
     /// A segment is sealed before it passes this.
     public static final int SEGMENT_BYTES_MAX = 64 * 1024 * 1024;
+
+    /// Less is left to the next checkpoint, so that traffic on many streams causes no additional fsyncs.
+    static final int EARLY_FLUSH_BYTES = 1024 * 1024;
 
     private static final int VERSION = 1;
     private static final int SLOTS_MAX = 1 << 22;
@@ -122,6 +126,17 @@ public final class SegmentLog {
     /// Files and directories with bytes that no durable checkpoint names yet.
     public List<FlushTarget> dirtyFiles() {
         return FlushTarget.ofDirty(segments.stream().map(Segment::file).toList(), directory);
+    }
+
+    /// The newest segment, each time it has grown by [#EARLY_FLUSH_BYTES]. It stays one of the [#dirtyFiles].
+    public Optional<FlushTarget> takeGrownFile() {
+        if (segments.isEmpty()) {
+            return Optional.empty();
+        }
+        AppendFile file = segments.getLast().file();
+        return file.tryStartEarlyFlush(EARLY_FLUSH_BYTES)
+                ? Optional.of(new FlushTarget(file.path()))
+                : Optional.empty();
     }
 
     /// The image with this number is in a durable checkpoint.

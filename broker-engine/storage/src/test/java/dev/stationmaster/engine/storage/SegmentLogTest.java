@@ -296,6 +296,20 @@ class SegmentLogTest {
     }
 
     @Test
+    void aGrownFileIsOfferedOnceAndStaysDirty() throws IOException {
+        assertThat(log.takeGrownFile()).isEmpty();
+        byte[] half = new byte[SegmentLog.EARLY_FLUSH_BYTES / 2];
+        for (int sequence = 1; sequence <= 4; sequence++) {
+            log.append(sequence, sequence, "s", NONE, half, half.length, SegmentLog.SEGMENT_BYTES_MAX);
+            log.flushWrites();
+            assertThat(log.takeGrownFile().map(FlushTarget::path).orElse(null))
+                    .isEqualTo(sequence % 2 == 0 ? files().getFirst() : null);
+            assertThat(log.takeGrownFile()).isEmpty();
+        }
+        assertThat(log.dirtyFiles()).extracting(FlushTarget::path).contains(files().getFirst());
+    }
+
+    @Test
     void aFileOfAnotherStreamIsRefused() throws IOException {
         appendMessages(3);
         byte[] image = image();
