@@ -89,6 +89,8 @@ final class PortTakeover {
     private boolean isVacant = true;
 
     private boolean defersFirstNode;
+    private boolean hasStartedFirstNode;
+    private boolean hasStartedOtherNode;
     private Duration retryDelay = RETRY_MIN;
     private CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
@@ -101,18 +103,21 @@ final class PortTakeover {
         this.isStopping = isStopping;
     }
 
-    /// Decides whether the next process of node 1 leaves its ports with another node until it is ready.
+    /// Decides whether the next process of node 1 leaves its ports to other nodes until it is ready. A restarted one
+    /// does so even if no node holds them, because another may be ready long before it.
     ///
     /// @param canDefer false for an earlier release, which always binds them
     boolean prepareFirstNode(boolean canDefer) {
         reconcile();
-        defersFirstNode = canDefer && holder != null;
+        defersFirstNode = canDefer && (holder != null || (hasStartedFirstNode && hasStartedOtherNode));
         return defersFirstNode;
     }
 
     void onStarted(int node, NodeProcess process) {
         Member member = new Member(node, process);
         members.put(node, member);
+        hasStartedFirstNode |= node == 1;
+        hasStartedOtherNode |= node != 1;
         if (node == 1 && !defersFirstNode) {
             if (holder != null) {
                 close(holder);

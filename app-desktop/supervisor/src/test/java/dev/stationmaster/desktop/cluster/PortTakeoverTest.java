@@ -55,6 +55,25 @@ class PortTakeoverTest implements PortTakeover.Scheduler {
     }
 
     @Test
+    void afterAllNodesHaveDiedTheFirstToBeReadyGetsThem() {
+        List.of(third, second, first).forEach(this::kill);
+        FakeNode slow = launch(1, true);
+        FakeNode quick = launch(2, true);
+        assertThat(takeover.status()).isEqualTo(new StandardPorts(0, List.of(), ALL, List.of()));
+
+        ready(quick, true);
+        assertHeldBy(quick);
+        ready(slow, true);
+        assertHeldBy(slow);
+    }
+
+    @Test
+    void aNodeOneThatRestartsAloneGetsThemWhenItIsReady() {
+        List.of(third, second, first).forEach(this::kill);
+        assertHeldBy(start(1, true));
+    }
+
+    @Test
     void aNodeHandsThemOverBeforeItIsStopped() {
         takeover.onStopping(first);
         assertThat(takeover.settled()).isNotDone();
