@@ -42,8 +42,7 @@ final class GroupCheckpoints {
     private static final long NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /// Files are also flushed after this much log. The log's fsyncs, and so all publishers, would otherwise wait while
-    /// a
-    /// checkpoint writes everything at once.
+    /// a checkpoint writes everything at once.
     static final int EARLY_FLUSH_BYTES = 4 << 20;
 
     private final GroupLoop loop;

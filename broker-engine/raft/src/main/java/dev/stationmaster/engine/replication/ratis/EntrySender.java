@@ -2,6 +2,7 @@ package dev.stationmaster.engine.replication.ratis;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
@@ -192,19 +193,36 @@ final class EntrySender extends GrpcLogAppender {
             heartbeat = true;
         }
         lease.onSending(callId, heartbeat);
-        AppendEntriesRequestProto request = buildRequest(callId, heartbeat);
+        AppendEntriesRequestProto request = heartbeat ? buildRequest(callId, true) : buildUnlessPurged(callId);
         if (request != null) {
             repeatable.onSending(request);
         }
         return request;
     }
 
-    /// Ratis reads the next index twice and asserts that both agree, but a reply raises it without the lock. The
-    /// failure would make the leader resign. Null makes the sender build the request again.
+    /// Ratis fails on an entry that was purged after it had decided against a snapshot, and the leader would resign.
+    private @Nullable AppendEntriesRequestProto buildUnlessPurged(long callId) throws RaftLogIOException {
+        Lock lock = machine.purgeLock().readLock();
+        lock.lock();
+        try {
+            return buildRequest(
+                    callId, getFollower().getNextIndex() < getRaftLog().getStartIndex());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// A reply raises the next index without the lock. Ratis asserts that the index stays the same between its two
+    /// reads, and that the request does not end before it. Either failure would make the leader resign. Null makes
+    /// the sender build the request again.
     private @Nullable AppendEntriesRequestProto buildRequest(long callId, boolean heartbeat) throws RaftLogIOException {
         long nextIndex = getFollower().getNextIndex();
         try {
-            return super.newAppendEntriesRequest(callId, heartbeat);
+            AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+            boolean isOutdated = request != null
+                    && request.getEntriesCount() > 0
+                    && getFollower().getNextIndex() != nextIndex;
+            return isOutdated ? null : request;
         } catch (IllegalStateException e) {
             if (getFollower().getNextIndex() == nextIndex) {
                 throw e;

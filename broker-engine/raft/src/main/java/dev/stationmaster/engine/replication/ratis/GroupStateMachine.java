@@ -12,6 +12,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -54,6 +56,7 @@ final class GroupStateMachine extends BaseStateMachine {
     private final LeaderLease lease;
     private final ElectionBackoff.Votes votes;
     private final LogDirectorySync directorySync;
+    private final ReadWriteLock purgeLock = new ReentrantReadWriteLock();
 
     /// When the lease of the previous leader has ended, on the monotonic clock.
     private volatile long takeoverNanos;
@@ -101,6 +104,11 @@ final class GroupStateMachine extends BaseStateMachine {
 
     LeaderLease lease() {
         return lease;
+    }
+
+    /// A sender holds the read lock while it reads entries, and a purge the write lock.
+    ReadWriteLock purgeLock() {
+        return purgeLock;
     }
 
     boolean isClosing() {

@@ -2,7 +2,9 @@ package dev.stationmaster.engine.replication.ratis;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.slf4j.Logger;
@@ -18,15 +20,18 @@ final class LogPurge {
 
     private final RaftFiles files;
     private final RaftLogBase log;
+    private final Lock lock;
     private final BooleanSupplier isClosing;
     private final AtomicLong requestedIndex = new AtomicLong(NONE);
 
     /// The last entry that leftovers can have.
     private final AtomicLong leftoverIndex = new AtomicLong(NONE);
 
-    LogPurge(RaftFiles files, RaftLogBase log, BooleanSupplier isClosing) {
+    /// @param lock keeps the senders from reading entries
+    LogPurge(RaftFiles files, RaftLogBase log, Lock lock, BooleanSupplier isClosing) {
         this.files = files;
         this.log = log;
+        this.lock = lock;
         this.isClosing = isClosing;
     }
 
@@ -57,7 +62,13 @@ final class LogPurge {
     }
 
     private void purge(long index) {
-        var deletion = log.purge(index);
+        CompletableFuture<Long> deletion;
+        lock.lock();
+        try {
+            deletion = log.purge(index);
+        } finally {
+            lock.unlock();
+        }
         // Ratis has already dropped the files from its list; only their deletion is asynchronous.
         long purgedIndex = Math.min(index, log.getStartIndex() - 1);
         deletion.thenRun(() -> onPurged(purgedIndex));

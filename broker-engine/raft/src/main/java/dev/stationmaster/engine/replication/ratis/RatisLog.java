@@ -82,7 +82,11 @@ final class RatisLog implements ReplicatedLog {
         this.leaderCommits = leaderCommits;
         this.members = new GroupMembers(group, names, division, members);
         RaftFiles files = stateMachine.files();
-        this.purge = new LogPurge(files, (RaftLogBase) division.getRaftLog(), stateMachine::isClosing);
+        this.purge = new LogPurge(
+                files,
+                (RaftLogBase) division.getRaftLog(),
+                stateMachine.purgeLock().writeLock(),
+                stateMachine::isClosing);
         LogScrub scrub =
                 new LogScrub(files, division.getRaftLog(), stateMachine.replica(), this::forgetUpTo, scrubInterval);
         this.monitor = new ReplicaMonitor(this, division, files, scrub, new MemberPoll(names, division, this.members));

@@ -50,8 +50,8 @@
 ///   timeout.
 /// - `EntrySender` lowers the match index, because Ratis does not resend what a follower has acknowledged and lost
 ///   (`RaftRecoveryTest`): `FollowerInfoImpl.setSnapshotIndex`.
-/// - `EntrySender` builds a request again if a reply raises the next index meanwhile (`EntrySenderTest`):
-///   `LogAppenderBase.newAppendEntriesRequest` has no side effect.
+/// - `EntrySender` builds a request again if a reply raises the next index meanwhile, and excludes a purge while it
+///   reads entries (`EntrySenderTest`): `LogAppenderBase.newAppendEntriesRequest` has no side effect unless it fails.
 /// - A leader steps down after a sender fails, and `GroupMembers.isNeglected` (no test): Ratis does not count the
 ///   restarted sender towards commits, or restarts none. See `LeaderStateImpl.restart` and `FollowerInfoMap`.
 /// - `ElectionBackoff` (`SlowDiskTest`): timeouts are read when a group opens.
