@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,7 +44,7 @@ final class GroupCheckpoints {
 
     /// Files are also flushed after this much log. The log's fsyncs, and so all publishers, would otherwise wait while
     /// a checkpoint writes everything at once.
-    static final int EARLY_FLUSH_BYTES = 4 << 20;
+    static final int LOG_BYTES_PER_FLUSH = 4 << 20;
 
     private final GroupLoop loop;
     private final CheckpointFile file;
@@ -133,7 +134,7 @@ final class GroupCheckpoints {
         appliedBytes += bytes;
         if (appliedBytes - bytesAtLast >= checkpointBytes) {
             begin();
-        } else if (appliedBytes - bytesAtFlush >= EARLY_FLUSH_BYTES) {
+        } else if (appliedBytes - bytesAtFlush >= LOG_BYTES_PER_FLUSH) {
             flushEarly();
         }
     }
@@ -148,12 +149,9 @@ final class GroupCheckpoints {
         GroupMachine.FileFlush files = machine.takeGrownFiles();
         checkpointer.submit(() -> {
             try {
-                files.run();
-            } catch (FileInUseException e) {
-                LOG.debug("[group {}] Left a file to the next checkpoint: {}", loop.group(), e.getMessage());
-            } catch (IOException | RuntimeException | Error e) {
-                LOG.error("[group {}] Failed to fsync a stream's file", loop.group(), e);
-                onFsyncFailed(e);
+                var _ = flush(
+                        files,
+                        reason -> LOG.debug("[group {}] Left a file to the next checkpoint: {}", loop.group(), reason));
             } finally {
                 loop.execute(() -> {
                     underWay = false;
@@ -262,7 +260,9 @@ final class GroupCheckpoints {
 
     /// On the checkpointer.
     private boolean write(Position position, byte[] image, GroupMachine.FileFlush files) {
-        if (!flushed(position, files)) {
+        Consumer<String> postpone = reason ->
+                LOG.warn("[group {}] Postponed the checkpoint at entry {}: {}", loop.group(), position.index(), reason);
+        if (!flush(files, postpone)) {
             return false;
         }
         try {
@@ -277,31 +277,20 @@ final class GroupCheckpoints {
         return true;
     }
 
-    private boolean flushed(Position position, GroupMachine.FileFlush files) {
+    /// Returns whether the files were fsynced. Any failure other than a file in use stops the replica.
+    private boolean flush(GroupMachine.FileFlush files, Consumer<String> onFileInUse) {
         try {
             files.run();
             return true;
         } catch (FileInUseException e) {
-            LOG.warn(
-                    "[group {}] Postponed the checkpoint at entry {}: {}",
-                    loop.group(),
-                    position.index(),
-                    e.getMessage());
+            onFileInUse.accept(String.valueOf(e.getMessage()));
             return false;
         } catch (IOException | RuntimeException | Error e) {
-            LOG.error(
-                    "[group {}] Failed to fsync the files of the checkpoint at entry {}",
-                    loop.group(),
-                    position.index(),
-                    e);
-            onFsyncFailed(e);
+            LOG.error("[group {}] Failed to fsync the files of its streams", loop.group(), e);
+            // What was written may be lost, and a second flush would not tell.
+            loop.onLogFailed("fsync failed: " + e.getMessage());
             return false;
         }
-    }
-
-    /// What was written may be lost, and a second flush would not tell.
-    private void onFsyncFailed(Throwable cause) {
-        loop.onLogFailed("fsync failed: " + cause.getMessage());
     }
 
     private void onWritten(boolean written, LogRetention.Checkpoint mark, @Nullable Runnable then) {

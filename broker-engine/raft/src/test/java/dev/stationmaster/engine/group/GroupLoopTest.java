@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.group;
 
+import static dev.stationmaster.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -202,7 +203,7 @@ class GroupLoopTest {
     void aCheckpointThatIsRequestedDuringAnEarlyFlushFollowsIt() {
         requestCheckpointDuringEarlyFlush(GroupMachine.FileFlush.NOTHING);
 
-        await().atMost(PATIENCE).until(() -> loop.durablePosition().index() == index);
+        eventually().until(() -> loop.durablePosition().index() == index);
         assertThat(loop.isBroken()).isFalse();
     }
 
@@ -212,7 +213,7 @@ class GroupLoopTest {
             throw new FileInUseException(directory, new IOException("sharing violation"));
         });
 
-        await().atMost(PATIENCE).until(() -> loop.durablePosition().index() == index);
+        eventually().until(() -> loop.durablePosition().index() == index);
         assertThat(loop.isBroken()).isFalse();
     }
 
@@ -222,7 +223,7 @@ class GroupLoopTest {
             throw new IOException("Input/output error");
         });
 
-        await().atMost(PATIENCE).until(loop::isBroken);
+        eventually().until(loop::isBroken);
         loop.close(10_000);
         checkpointer.awaitSubmitted();
         assertThat(loop.durablePosition().index()).isNegative();
@@ -236,13 +237,13 @@ class GroupLoopTest {
             result.run();
         };
         go.countDown();
-        int payloadBytes = GroupCheckpoints.EARLY_FLUSH_BYTES / 16;
+        int payloadBytes = GroupCheckpoints.LOG_BYTES_PER_FLUSH / 16;
         for (int number = 1; number <= 16; number++) {
             BatchBuilder builder = new BatchBuilder();
             builder.addRaw(command("large"), new byte[payloadBytes], _ -> {}, 0);
             apply(builder.build(GROUP, 1, 1, number, 0, builder.takeHandlers().size()));
         }
-        await().atMost(PATIENCE).until(() -> heard.contains("early flush"));
+        eventually().until(() -> heard.contains("early flush"));
         var _ = loop.withNextCheckpoint(checkpointIndex -> checkpointIndex);
         loop.execute(() -> requested.complete(null));
     }
