@@ -121,9 +121,7 @@ public final class StandstillGuard implements TestExecutionListener {
             out.printf(
                     "%nNOTHING MOVED FOR %s %s: ending the tests. What all threads do:%n%n",
                     stopped.longest(), stopped.what());
-            Path threads = Files.createTempDirectory("standstill").resolve("threads.txt");
-            ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                    .dumpThreads(threads.toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
+            Path threads = dumpThreads();
             Files.copy(threads, out);
             for (ProcessHandle child : ProcessHandle.current().descendants().toList()) {
                 if (child.info().command().orElse("").endsWith("java")) {
@@ -134,6 +132,14 @@ public final class StandstillGuard implements TestExecutionListener {
                 }
             }
         }
+    }
+
+    /// Writes the stack traces of this JVM's threads to a new temporary file.
+    public static Path dumpThreads() throws IOException {
+        Path file = Files.createTempDirectory("standstill").resolve("threads.txt");
+        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                .dumpThreads(file.toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
+        return file;
     }
 
     private static Path threadsOf(ProcessHandle child, Path file) throws IOException, InterruptedException {

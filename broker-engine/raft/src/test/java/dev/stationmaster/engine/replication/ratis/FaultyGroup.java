@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.replication.LogGapException;
+import dev.stationmaster.testing.StandstillGuard;
 import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -212,8 +214,20 @@ final class FaultyGroup implements AutoCloseable {
                             Optional::isPresent)
                     .orElseThrow();
         } catch (ConditionTimeoutException e) {
+            String machine = describeMachine();
             nodes.forEach(FaultyNode::resume);
-            throw new AssertionError("Timed out waiting for " + what + ": " + nodes, e);
+            throw new AssertionError("Timed out waiting for " + what + " (" + machine + "): " + nodes, e);
+        }
+    }
+
+    /// Distinguishes an overloaded machine from a deadlock.
+    private static String describeMachine() {
+        String load =
+                "load average " + ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
+        try {
+            return load + ", threads in " + StandstillGuard.dumpThreads();
+        } catch (IOException e) {
+            return load + ", no thread dump: " + e;
         }
     }
 
