@@ -36,6 +36,7 @@ import dev.stationmaster.gateway.backup.MetadataTransfer;
 import dev.stationmaster.gateway.backup.RestorePlanner;
 import dev.stationmaster.gateway.broker.Brokers;
 import dev.stationmaster.gateway.bucket.Buckets;
+import dev.stationmaster.gateway.cluster.AcceptingAddresses;
 import dev.stationmaster.gateway.cluster.ClusterQuery;
 import dev.stationmaster.gateway.cluster.NodeAdmin;
 import dev.stationmaster.gateway.cluster.NodesHistoryQuery;
@@ -166,7 +167,6 @@ import dev.stationmaster.metadata.Release;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -509,10 +509,13 @@ final class Sites {
                 user,
                 1,
                 config.tls() == null ? null : config.tls().clients(),
-                watch.look().cluster().map(ClusterReply::nodeList).orElse(List.of()).stream()
-                        .map(ClusterReply.Node::protocols)
-                        .filter(Objects::nonNull)
-                        .toList());
+                accepting().protocols());
+    }
+
+    private AcceptingAddresses accepting() {
+        return AcceptingAddresses.of(
+                watch.look().cluster().map(ClusterReply::nodeList).orElse(List.of()),
+                () -> supervisor().recentStatus());
     }
 
     private List<String> clients() {
@@ -522,8 +525,8 @@ final class Sites {
     }
 
     private int websocketPort() {
-        return watch.look().cluster().map(ClusterReply::nodeList).orElse(List.of()).stream()
-                .map(node -> portOf(node.websocket() == null ? "" : node.websocket()))
+        return accepting().websockets().stream()
+                .map(Sites::portOf)
                 .filter(port -> port > 0)
                 .findFirst()
                 .orElse(0);

@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.desktop.cluster.Credentials;
 import dev.stationmaster.desktop.cluster.DataDirectory;
+import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.desktop.link.SupervisedCluster;
+import dev.stationmaster.gateway.api.ClusterEndpoints;
+import dev.stationmaster.gateway.contract.ClientProtocol;
+import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestRun;
@@ -44,6 +49,7 @@ class StandardPortsTest {
                 cluster.killNode(1);
                 int disconnects = assertServedBy(2, cluster, clients);
                 assertThat(portsCheck(cluster).path("status").asString()).isEqualTo("ok");
+                assertSnippetsUseTheStandardPorts(cluster);
                 cluster.startNode(1);
                 assertThat(assertServedBy(1, cluster, clients))
                         .as("lost connections")
@@ -94,6 +100,26 @@ class StandardPortsTest {
             eventually(() ->
                     assertThat(cluster.status().at("/standardPorts/closed")).isEmpty());
             handshake(cluster, mqtt);
+        }
+    }
+
+    private static void assertSnippetsUseTheStandardPorts(ProcessCluster cluster) {
+        try (ApiClient api = new ApiClient(new SupervisedCluster(cluster.data())
+                .running(cluster.data())
+                .orElseThrow()
+                .credentials())) {
+            // Until the gateway misses node 1, it has the addresses that this node reported.
+            eventually(() ->
+                    assertThat(api.send(ClusterEndpoints.GET.call()).missing()).contains(1));
+            ConnectView view = api.send(ClusterEndpoints.GET_CONNECTION.call());
+            assertThat(view.websocketPort()).isEqualTo(cluster.nodePort(1, "websocket"));
+            for (ClientProtocol protocol : ClientProtocol.values()) {
+                assertThat(view.addresses(protocol))
+                        .hasSize(3)
+                        .first()
+                        .asString()
+                        .endsWith(":" + cluster.protocolPort(1, protocol.id()));
+            }
         }
     }
 
