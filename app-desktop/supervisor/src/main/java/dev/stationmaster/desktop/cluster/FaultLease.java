@@ -12,6 +12,9 @@ import org.slf4j.LoggerFactory;
 final class FaultLease {
     static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    /// How long an injection waits for a cluster that cannot spare the node.
+    static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(5);
+
     private static final Logger LOG = LoggerFactory.getLogger(FaultLease.class);
 
     /// The fault on its node.
@@ -35,6 +38,7 @@ final class FaultLease {
     private final Target target;
     private final LongSupplier nanos;
     private volatile long renewedNanos;
+    private volatile long injectRequestedNanos;
     private volatile boolean isInjectRequested;
     private volatile boolean isUndoRequested;
     private volatile boolean isReleased;
@@ -61,7 +65,12 @@ final class FaultLease {
     FaultStatus request(String action) {
         switch (action) {
             case "renew" -> {}
-            case "inject" -> isInjectRequested = true;
+            case "inject" -> {
+                if (!isInjectRequested) {
+                    injectRequestedNanos = nanos.getAsLong();
+                    isInjectRequested = true;
+                }
+            }
             case "undo" -> isUndoRequested = true;
             case "release" -> isReleased = true;
             default ->
@@ -100,7 +109,7 @@ final class FaultLease {
     }
 
     private void maybeInject() {
-        if (!isInjectRequested) {
+        if (!isInjectRequested || isSettling()) {
             return;
         }
         attempt(() -> {
@@ -111,6 +120,19 @@ final class FaultLease {
         });
         if (!error.isEmpty()) {
             undo("the fault could not be injected");
+        }
+    }
+
+    /// Moving the leadership to the drill's node can be followed by elections in other Raft groups.
+    private boolean isSettling() {
+        if (nanos.getAsLong() - injectRequestedNanos >= SETTLE_TIMEOUT.toNanos()) {
+            return false;
+        }
+        try {
+            target.requireSafe();
+            return false;
+        } catch (ClusterException _) {
+            return true;
         }
     }
 

@@ -86,9 +86,19 @@ class FaultLeaseTest implements FaultLease.Target {
     }
 
     @Test
+    void anInjectionWaitsForABriefElection() {
+        isSafe = false;
+        assertThat(after(0, "inject").isRestored()).isFalse();
+        isSafe = true;
+        assertThat(after(1, "renew").error()).isEmpty();
+        assertThat(calls).containsExactly("inject");
+    }
+
+    @Test
     void noFaultIsInjectedIntoAClusterThatHasBecomeUnhealthy() {
         isSafe = false;
-        FaultStatus status = after(0, "inject");
+        after(0, "inject");
+        FaultStatus status = after((int) FaultLease.SETTLE_TIMEOUT.toSeconds(), "inject");
         assertThat(status.error()).isEqualTo("node 2 is not running");
         assertThat(status.isRestored()).isTrue();
         assertThat(calls).isEmpty();
