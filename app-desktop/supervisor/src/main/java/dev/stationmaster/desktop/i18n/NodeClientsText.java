@@ -13,16 +13,28 @@ public final class NodeClientsText {
     private NodeClientsText() {}
 
     public static String of(ClusterView cluster, int node) {
-        boolean hasOther = cluster.nodes().stream()
-                .anyMatch(other ->
-                        other.id() != node && NodeStatus.of(other.state()).isServing());
-        if (!hasOther) {
+        long others = cluster.nodes().stream()
+                .filter(other ->
+                        other.id() != node && NodeStatus.of(other.state()).isServing())
+                .count();
+        if (others == 0) {
             return t("node.clients.none");
         }
+        boolean hasQuorum = 2 * others > cluster.nodes().size();
+        boolean blocksLogins = !hasQuorum
+                && cluster.nodes().stream()
+                        .map(ClusterView.Node::protocols)
+                        .anyMatch(own -> !own.mqtt().isEmpty() || !own.amqp().isEmpty());
+        return whereTheyGo(cluster, node, blocksLogins ? "node.clients.standard.only" : "node.clients.standard")
+                + (blocksLogins ? " " + t("node.clients.quorum") : "");
+    }
+
+    /// @param takeoverKey of the text about the node that takes over the standard ports
+    private static String whereTheyGo(ClusterView cluster, int node, String takeoverKey) {
         String nats = t("node.clients.nats", node);
         Optional<StandardPorts> ports = Optional.ofNullable(cluster.standardPorts());
         String standard = ports.flatMap(held -> successor(cluster, node)
-                        .map(next -> " " + t("node.clients.standard", next, StandardPortsText.list(held.open()))))
+                        .map(next -> " " + t(takeoverKey, next, StandardPortsText.list(held.open()))))
                 .orElse("");
         if (node == 1 && keepsStandardPortsOpen(cluster, node)) {
             return nats + standard;

@@ -23,15 +23,19 @@ public final class StandardPortsText {
     ///
     /// @param states of the nodes, in the order of their numbers
     public static String of(StandardPorts ports, List<String> states) {
-        boolean isSilent = ports.node() > 0
-                && ports.node() <= states.size()
-                && states.get(ports.node() - 1).equals("unknown");
-        return of(ports) + (isSilent ? " " + t("ports.standard.silent") : "");
+        return of(ports) + (isSilent(ports, states) ? " " + t("ports.standard.silent") : "");
     }
 
     /// Names the ports only if something is unusual.
-    public static String brief(StandardPorts ports) {
-        return ports.node() == 1 && ports.closed().isEmpty() ? t("ports.standard.usual") : of(ports);
+    public static String brief(StandardPorts ports, List<String> states) {
+        boolean isUsual = ports.node() == 1 && ports.closed().isEmpty() && !isSilent(ports, states);
+        return isUsual ? t("ports.standard.usual") : of(ports, states);
+    }
+
+    private static boolean isSilent(StandardPorts ports, List<String> states) {
+        return ports.node() > 0
+                && ports.node() <= states.size()
+                && states.get(ports.node() - 1).equals("unknown");
     }
 
     static String list(List<Integer> ports) {

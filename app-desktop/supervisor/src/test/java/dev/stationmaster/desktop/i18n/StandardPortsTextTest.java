@@ -16,4 +16,14 @@ class StandardPortsTextTest {
         assertThat(StandardPortsText.of(ports, List.of("unknown", "healthy", "healthy")))
                 .doesNotContain("cannot connect");
     }
+
+    @Test
+    void theBriefTextSaysSoForAFrozenNodeOne() {
+        StandardPorts ports = new StandardPorts(1, List.of(6666), List.of(), List.of());
+
+        assertThat(StandardPortsText.brief(ports, List.of("unknown", "healthy", "healthy")))
+                .contains("6666", "cannot connect");
+        assertThat(StandardPortsText.brief(ports, List.of("healthy", "unknown", "healthy")))
+                .isEqualTo("Node 1 holds the standard ports.");
+    }
 }

@@ -243,7 +243,8 @@ public final class ClusterScreen implements Screen {
         steps.show(all);
         line.show(view.nodes(), current, model.busy(), clock.millis());
         StandardPorts ports = view.standardPorts();
-        standardPorts.setText(current && ports != null && all > 1 ? StandardPortsText.brief(ports) : "");
+        List<String> states = view.nodes().stream().map(ClusterView.Node::state).toList();
+        standardPorts.setText(current && ports != null && all > 1 ? StandardPortsText.brief(ports, states) : "");
         placeServices();
 
         servicesDrawing.of(List.of(view.services(), current), () -> services(view, current));

@@ -92,6 +92,20 @@ class NodeOutageTest {
                 .contains("stay disconnected");
     }
 
+    @Test
+    void noReconnectionIsPromisedWithoutAQuorum() {
+        ClusterView view = ClusterViews.edited(json -> {
+            json.withObject("/nodes/0").put("state", "killed");
+            json.set("standardPorts", Json.mapper().valueToTree(withPorts(2, 3).standardPorts()));
+        });
+
+        assertThat(NodeClientsText.of(view, 2))
+                .contains("Node 3 takes over the standard ports (6666, 5672).", "not a quorum")
+                .doesNotContain("any protocol");
+        assertThat(NodeClientsText.of(view, 3)).contains("not a quorum");
+        assertThat(NodeClientsText.of(withPorts(2, 3), 2)).doesNotContain("quorum");
+    }
+
     private static ClusterView withPorts(int holder, Integer... successors) {
         return ClusterViews.edited(json -> json.set(
                 "standardPorts",
