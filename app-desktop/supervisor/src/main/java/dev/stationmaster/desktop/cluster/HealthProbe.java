@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -100,11 +101,8 @@ public final class HealthProbe {
             return node;
         }
         try {
-            JsonNode response =
-                    Json.mapper().readTree(get("http://" + node.monitor() + "/healthz?report=true", timeout));
-            // A node of an earlier release sends only the verdict.
-            NodeHealth health =
-                    response.has("health") ? Json.mapper().treeToValue(response.get("health"), NodeHealth.class) : null;
+            JsonNode response = report(node.monitor(), timeout);
+            NodeHealth health = healthIn(response);
             if (response.path("status").asString("").equals("ok")) {
                 String warning = health == null ? "" : health.reason().orElse("");
                 return node.assessed(warning.isEmpty() ? HEALTHY : DEGRADED, warning, health);
@@ -118,6 +116,15 @@ public final class HealthProbe {
                     "its process is running, but its monitoring port " + node.monitor() + " is not responding: ";
             return node.assessed(UNKNOWN, reason + cause.getMessage(), null);
         }
+    }
+
+    static JsonNode report(String monitor, Duration timeout) throws IOException {
+        return Json.mapper().readTree(get("http://" + monitor + "/healthz?report=true", timeout));
+    }
+
+    /// Null from a node of an earlier release, which sends only the verdict.
+    static @Nullable NodeHealth healthIn(JsonNode report) {
+        return report.has("health") ? Json.mapper().treeToValue(report.get("health"), NodeHealth.class) : null;
     }
 
     /// A supervisor of an earlier release calls a running node with a full disk degraded.

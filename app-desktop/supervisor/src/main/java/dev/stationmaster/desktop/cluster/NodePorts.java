@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.gateway.contract.StandardPorts;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -12,10 +13,13 @@ final class NodePorts implements PortTakeover.Scheduler {
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(5);
 
     private final SupervisorLoop loop;
+    private final BooleanSupplier isStopping;
     private final PortTakeover takeover;
+    private volatile CompletableFuture<Void> firstNodeCaughtUp = CompletableFuture.completedFuture(null);
 
     NodePorts(ClusterPorts ports, PortCheck check, SupervisorLoop loop, BooleanSupplier isStopping) {
         this.loop = loop;
+        this.isStopping = isStopping;
         this.takeover = new PortTakeover(ports.standard(), check::isFree, this, isStopping);
     }
 
@@ -25,11 +29,26 @@ final class NodePorts implements PortTakeover.Scheduler {
     }
 
     /// Must be called on the loop.
-    void watch(int node, Child child) {
+    ///
+    /// @param monitor the node's monitoring address
+    void watch(int node, Child child, String monitor) {
         takeover.onStarted(node, child);
         child.onPortReport(line -> loop.execute(() -> takeover.onReport(child, line)));
-        child.ready().thenRun(() -> loop.execute(() -> takeover.onReady(child, child.handsOverPorts())));
+        CompletableFuture<Void> caughtUp = child.ready()
+                .thenCompose(_ -> loop.call(() -> takeover.onReady(child, child.handsOverPorts())))
+                .thenCompose(
+                        isAwaited -> isAwaited ? catchUp(child, monitor) : CompletableFuture.completedFuture(null));
+        if (node == 1) {
+            firstNodeCaughtUp = caughtUp;
+        }
         child.exit().thenRun(() -> loop.execute(takeover::reconcile));
+    }
+
+    private CompletableFuture<Void> catchUp(Child child, String monitor) {
+        return CompletableFuture.runAsync(
+                        () -> CatchUpWait.await(monitor, () -> child.isAlive() && !isStopping.getAsBoolean()),
+                        this::offload)
+                .whenComplete((_, _) -> loop.execute(() -> takeover.onCaughtUp(child)));
     }
 
     /// Must be called on the loop.
@@ -41,6 +60,16 @@ final class NodePorts implements PortTakeover.Scheduler {
     /// disconnected. Blocks.
     void vacate(Child child) {
         loop.execute(() -> takeover.onStopping(child));
+        awaitHandover();
+    }
+
+    /// Blocks while a node 1 that is ready catches up, and then while it takes the ports back.
+    void awaitReturn() {
+        firstNodeCaughtUp
+                .exceptionally(_ -> null)
+                .completeOnTimeout(
+                        null, CatchUpWait.TIMEOUT.plus(HANDOVER_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)
+                .join();
         awaitHandover();
     }
 

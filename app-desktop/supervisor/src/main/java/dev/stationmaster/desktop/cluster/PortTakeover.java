@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides which node accepts on the standard ports: node 1 while it is ready, otherwise another one. A holder closes
-/// the ports before the next is asked to open them, and keeps them for as long as it does not respond. Nothing is
-/// polled while all ports are open. Confined to the supervisor's loop.
+/// Decides which node accepts on the standard ports: node 1 once it is ready and has caught up, otherwise another one.
+/// A holder closes the ports before the next is asked to open them, and keeps them for as long as it does not respond.
+/// Nothing is polled while all ports are open. Confined to the supervisor's loop.
 ///
 /// A node answers each `open-ports` and `close-ports` with `ports-open` and the ports that it then holds. It reports
 /// `ports-withdrawn` when it stops accepting clients.
@@ -57,6 +57,7 @@ final class PortTakeover {
         private final NodeProcess process;
         private boolean handsOver;
         private boolean isLeaving;
+        private boolean isCatchingUp;
         private int unanswered;
         private Set<Integer> open = Set.of();
 
@@ -130,8 +131,19 @@ final class PortTakeover {
     }
 
     /// @param handsOver false for a node of an earlier release
-    void onReady(NodeProcess process, boolean handsOver) {
-        find(process).ifPresent(member -> member.handsOver = handsOver);
+    /// @return whether another node keeps the ports until [#onCaughtUp] is called for this process
+    boolean onReady(NodeProcess process, boolean handsOver) {
+        Optional<Member> ready = find(process);
+        ready.ifPresent(member -> {
+            member.handsOver = handsOver;
+            member.isCatchingUp = member.node == 1 && holder != null && holder != member;
+        });
+        reconcile();
+        return ready.filter(member -> member.isCatchingUp).isPresent();
+    }
+
+    void onCaughtUp(NodeProcess process) {
+        find(process).ifPresent(member -> member.isCatchingUp = false);
         reconcile();
     }
 
@@ -217,14 +229,15 @@ final class PortTakeover {
                 .filter(member -> member == holder || member.unanswered == 0);
     }
 
-    /// The ports move only to node 1, or away from a node that cannot serve them.
+    /// The ports move only to a node 1 that has caught up, or away from a node that cannot serve them.
     private @Nullable Member choose() {
         List<Member> candidates = candidates().toList();
         if (candidates.isEmpty()) {
             return null;
         }
         Member lowest = candidates.getFirst();
-        return lowest.node != 1 && holder != null && candidates.contains(holder) && !holder.open.isEmpty()
+        boolean takesThemBack = lowest.node == 1 && !lowest.isCatchingUp;
+        return !takesThemBack && holder != null && candidates.contains(holder) && !holder.open.isEmpty()
                 ? holder
                 : lowest;
     }

@@ -40,7 +40,8 @@ final class ProcessControl {
 
     void start(Supervised process) {
         await(launch(process), List.of());
-        ports.ifPresent(NodePorts::awaitHandover);
+        ports.ifPresent(
+                process.name().equals(Supervised.nodeName(1)) ? NodePorts::awaitReturn : NodePorts::awaitHandover);
     }
 
     /// Completes when the process is ready.

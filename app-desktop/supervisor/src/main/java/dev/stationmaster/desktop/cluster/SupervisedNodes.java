@@ -112,7 +112,7 @@ final class SupervisedNodes {
                 new BoundedLog(options.data().log(name)),
                 RestartPolicy.ofNode(() -> DiskReserve.isTouched(options.data().node(node))),
                 memory::tryGrow,
-                child -> nodePorts.watch(node, child));
+                child -> nodePorts.watch(node, child, plan().address(PortKey.MONITOR, node)));
     }
 
     private synchronized List<String> command(int node, NodeMemory memory) {

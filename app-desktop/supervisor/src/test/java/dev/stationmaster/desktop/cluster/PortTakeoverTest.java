@@ -55,6 +55,29 @@ class PortTakeoverTest implements PortTakeover.Scheduler {
     }
 
     @Test
+    void theSubstituteKeepsThemWhileNodeOneCatchesUp() {
+        kill(first);
+        FakeNode restarted = launch(1, true);
+        assertThat(takeover.onReady(restarted, true)).isTrue();
+        run();
+        assertHeldBy(second);
+
+        takeover.onCaughtUp(restarted);
+        run();
+        assertHeldBy(restarted);
+    }
+
+    @Test
+    void aNodeOneThatCatchesUpStillReplacesASubstituteThatDies() {
+        kill(first);
+        FakeNode restarted = launch(1, true);
+        takeover.onReady(restarted, true);
+        kill(second);
+        assertHeldBy(restarted);
+        assertThat(takeover.onReady(launch(2, true), true)).isFalse();
+    }
+
+    @Test
     void afterAllNodesHaveDiedTheFirstToBeReadyGetsThem() {
         List.of(third, second, first).forEach(this::kill);
         FakeNode slow = launch(1, true);
@@ -190,6 +213,7 @@ class PortTakeoverTest implements PortTakeover.Scheduler {
 
     private void ready(FakeNode node, boolean handsOver) {
         takeover.onReady(node, handsOver);
+        takeover.onCaughtUp(node);
         run();
     }
 
