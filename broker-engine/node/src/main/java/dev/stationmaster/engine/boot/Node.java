@@ -155,6 +155,7 @@ final class Node implements AutoCloseable {
     private void startRouted(RouteSettings settings) throws Exception {
         Steps late = new Steps();
         RoutedPart part = new RoutedPart(config, settings, parts, serverId, clients);
+        started.add("Raft port", part::releaseRaftPort);
         RouteCluster joined = part.cluster();
         clients.start(part.streams(), Optional.empty(), part.streams(), joined.name());
         started.addBelow("streams", late);

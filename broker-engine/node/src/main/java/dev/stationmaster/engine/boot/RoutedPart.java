@@ -9,13 +9,9 @@ import dev.stationmaster.engine.link.RouteSettings;
 import dev.stationmaster.engine.link.Seat;
 import dev.stationmaster.engine.monitor.NodeReport;
 import dev.stationmaster.engine.router.SwitchBoard;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,12 +23,6 @@ final class RoutedPart implements RouteCluster.Listener {
 
     /// What clients are told at first shall hold those who are there already.
     private static final Duration LINK_WAIT_MAX = Duration.ofSeconds(1);
-
-    /// Below the ports that the system gives to connections, so that one that is kept is free at the next start too.
-    /// Above those of `up --ports auto`, where a free port may belong to a stopped node.
-    private static final int RAFT_PORT_LEAST = 30_000;
-
-    private static final int RAFT_PORT_MOST = 32_768;
 
     /// Opens the streams of a member.
     interface Opener {
@@ -48,6 +38,7 @@ final class RoutedPart implements RouteCluster.Listener {
     private final Optional<Formed> before;
     private final RouteCluster cluster;
     private final LateStreams streams;
+    private volatile @Nullable RaftPortReservation reservation;
     private @Nullable Opener opener;
     private String refused = "";
 
@@ -94,7 +85,7 @@ final class RoutedPart implements RouteCluster.Listener {
                 .map(Seat::raftPort)
                 .findFirst());
         if (kept.isEmpty()) {
-            return settings.raftPort().orElseGet(this::freePort);
+            return settings.raftPort().orElseGet(this::reservePort);
         }
         if (settings.raftPort().orElse(kept.get()) != kept.get()) {
             throw new StartFailure(
@@ -107,21 +98,17 @@ final class RoutedPart implements RouteCluster.Listener {
         return kept.get();
     }
 
-    private int freePort() {
-        for (int attempt = 0; attempt < 100; attempt++) {
-            int port = ThreadLocalRandom.current().nextInt(RAFT_PORT_LEAST, RAFT_PORT_MOST);
-            try (ServerSocket probe = new ServerSocket()) {
-                probe.bind(new InetSocketAddress(settings.host(), port));
-                return port;
-            } catch (IOException taken) {
-                // Another one, then.
-            }
+    private int reservePort() {
+        RaftPortReservation reserved = RaftPortReservation.on(settings.host());
+        reservation = reserved;
+        return reserved.port();
+    }
+
+    void releaseRaftPort() {
+        RaftPortReservation reserved = reservation;
+        if (reserved != null) {
+            reserved.close();
         }
-        throw new StartFailure(
-                "SM-PORT-TAKEN",
-                "No free Raft port between " + RAFT_PORT_LEAST + " and " + RAFT_PORT_MOST + "; set 'cluster.raft_port'",
-                3,
-                null);
     }
 
     RouteCluster cluster() {
@@ -192,6 +179,7 @@ final class RoutedPart implements RouteCluster.Listener {
         if (!refused.isEmpty()) {
             board.withdraw(refused);
         }
+        releaseRaftPort();
         StreamPart opened = how.open(member(formed));
         opened.serveRoot(clients.systemRequests());
         streams.join(opened.sink(), opened.report());

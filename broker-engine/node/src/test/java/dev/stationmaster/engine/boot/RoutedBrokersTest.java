@@ -11,6 +11,7 @@ import io.nats.client.Dispatcher;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.Subscription;
 import io.nats.client.api.PublishAck;
+import io.nats.client.api.Replica;
 import io.nats.client.api.StreamConfiguration;
 import io.nats.client.api.StreamInfo;
 import java.io.IOException;
@@ -112,18 +113,35 @@ class RoutedBrokersTest {
         assertThatThrownBy(() -> early.jetStreamManagement().getAccountStatistics())
                 .isInstanceOf(JetStreamApiException.class)
                 .hasMessageContaining("10008");
-        start("b", "js", true, ports.get(1), ports);
+        BareBroker second = start("b", "js", true, ports.get(1), ports);
         BareBroker third = start("c", "js", true, ports.get(2), ports);
         Connection client = connect(third);
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> add(client, "S", 3) != null);
+        await("stream created").atMost(PATIENCE).ignoreExceptions().until(() -> add(client, "S", 3) != null);
         assertThat(client.jetStream().publish("S", text("1")).getSeqno()).isEqualTo(1);
+        // The vote of a replica that has no entry yet does not count.
+        await("replicas in sync").atMost(PATIENCE).ignoreExceptions().until(() -> isInSync(client));
+        for (BareBroker broker : List.of(first, second, third)) {
+            await("broker healthy").atMost(PATIENCE).until(() -> broker.status("/healthz") == 200);
+        }
 
         first.close();
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> publish(client).getSeqno() >= 2);
+        await("publish without broker a")
+                .atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(() -> publish(client).getSeqno() >= 2);
         long last = lastSequence(client);
         BareBroker back = start("a", "js", true, ports.get(0), ports);
         Connection again = connect(back);
-        await().atMost(PATIENCE).until(() -> lastSequence(again) >= last);
+        await("broker a back").atMost(PATIENCE).until(() -> lastSequence(again) >= last);
+    }
+
+    private static boolean isInSync(Connection client) throws Exception {
+        List<Replica> followers =
+                client.jetStreamManagement().getStreamInfo("S").getClusterInfo().getReplicas();
+        return followers.stream()
+                        .filter(follower -> follower.isCurrent() && follower.getLag() == 0)
+                        .count()
+                == 2;
     }
 
     private static long lastSequence(Connection client) throws Exception {
