@@ -33,9 +33,7 @@ final class CatchUpWait {
     static boolean isOver(Optional<NodeHealth> health, Duration waited) {
         boolean awaitsLeaders = waited.compareTo(LEADER_TIMEOUT) < 0;
         return waited.compareTo(TIMEOUT) >= 0
-                || health.filter(known -> !known.has(NodeHealth.Replica.BEHIND))
-                        .filter(known -> !(awaitsLeaders && known.has(NodeHealth.Replica.NO_LEADER)))
-                        .isPresent();
+                || (health.isPresent() && !HealthProbe.isCatchingUp(health.get(), awaitsLeaders));
     }
 
     private static Optional<NodeHealth> health(String monitor) {

@@ -72,7 +72,7 @@ public final class HealthProbe {
                 .isInSync();
         boolean complete = nodes.stream().allMatch(HealthProbe::isRunning);
         while (quorum && !cancelled.getAsBoolean() && System.nanoTime() - deadline < 0) {
-            if (assess(nodes, TIMEOUT).stream().noneMatch(node -> isCatchingUp(node, complete))) {
+            if (assess(nodes, TIMEOUT).stream().noneMatch(node -> isCatchingUp(node.health(), complete))) {
                 return true;
             }
             Supervisor.pause();
@@ -80,12 +80,11 @@ public final class HealthProbe {
         return false;
     }
 
-    /// @param complete whether all nodes run; otherwise some groups may be unable to elect a leader
-    private static boolean isCatchingUp(Node node, boolean complete) {
-        NodeHealth health = node.health();
+    /// @param awaitsLeaders false if some groups may be unable to elect a leader
+    static boolean isCatchingUp(@Nullable NodeHealth health, boolean awaitsLeaders) {
         return health != null
                 && (health.has(NodeHealth.Replica.BEHIND)
-                        || (complete
+                        || (awaitsLeaders
                                 && (health.has(NodeHealth.Replica.NO_LEADER)
                                         || health.has(NodeHealth.Replica.RECOVERING))));
     }

@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.NodeStatus;
+import dev.stationmaster.gateway.contract.Quorum;
 import dev.stationmaster.gateway.contract.StandardPorts;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -13,14 +14,15 @@ public final class NodeClientsText {
     private NodeClientsText() {}
 
     public static String of(ClusterView cluster, int node) {
-        long others = cluster.nodes().stream()
-                .filter(other ->
-                        other.id() != node && NodeStatus.of(other.state()).isServing())
-                .count();
-        if (others == 0) {
+        if (cluster.nodes().stream().noneMatch(other -> other.id() != node && serves(cluster, other.id()))) {
             return t("node.clients.none");
         }
-        boolean hasQuorum = 2 * others > cluster.nodes().size();
+        boolean hasQuorum = Quorum.of(
+                        cluster.nodes(),
+                        ClusterView.Node::id,
+                        one -> NodeStatus.of(one.state()).vote())
+                .without(node)
+                .isInSync();
         boolean blocksLogins = !hasQuorum
                 && cluster.nodes().stream()
                         .map(ClusterView.Node::protocols)
