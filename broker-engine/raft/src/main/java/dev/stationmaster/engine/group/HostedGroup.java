@@ -230,6 +230,10 @@ final class HostedGroup implements LocalReplica.Host {
 
     synchronized void linkDown(int peer) {
         pause.onLinkDown(peer, System.nanoTime());
+        ReplicatedLog own = replica.log();
+        if (own != null) {
+            own.onLinkDown(peer);
+        }
         if (hintedLeader == peer) {
             hintedLeader = 0;
         }

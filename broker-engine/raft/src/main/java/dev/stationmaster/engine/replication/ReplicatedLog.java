@@ -42,6 +42,9 @@ public interface ReplicatedLog {
     /// Whether this node leads and has applied what was committed before its term.
     boolean isLeaderReady();
 
+    /// The link to a node has broken, as it does when the node's process ends. Does not block.
+    default void onLinkDown(int node) {}
+
     /// Hands leadership to the follower that is furthest, or to `node` unless 0. Returns when it is done or failed.
     ///
     /// @return whether another node leads now; an election may have made it a third one

@@ -64,6 +64,7 @@ final class RatisLog implements ReplicatedLog {
     private final ClientId writer = ClientId.randomId();
     private final LogPurge purge;
     private final ReplicaMonitor monitor;
+    private final EarlyElection earlyElection;
     private final AtomicLong calls = new AtomicLong();
 
     RatisLog(
@@ -90,6 +91,7 @@ final class RatisLog implements ReplicatedLog {
         LogScrub scrub =
                 new LogScrub(files, division.getRaftLog(), stateMachine.replica(), this::forgetUpTo, scrubInterval);
         this.monitor = new ReplicaMonitor(this, division, files, scrub, new MemberPoll(names, division, this.members));
+        this.earlyElection = new EarlyElection(group, names, division, this.members);
     }
 
     @Override
@@ -125,6 +127,11 @@ final class RatisLog implements ReplicatedLog {
         return monitor.problem();
     }
 
+    @Override
+    public void onLinkDown(int node) {
+        earlyElection.onLinkDown(node);
+    }
+
     /// Keeps the node from becoming idle.
     void onActivity() {
         stateMachine.replica().onActivity();
@@ -136,6 +143,10 @@ final class RatisLog implements ReplicatedLog {
 
     LogPurge purge() {
         return purge;
+    }
+
+    EarlyElection earlyElection() {
+        return earlyElection;
     }
 
     ReplicaMonitor monitor() {

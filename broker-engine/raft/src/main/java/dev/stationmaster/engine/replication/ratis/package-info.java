@@ -54,6 +54,8 @@
 ///   reads entries (`EntrySenderTest`): `LogAppenderBase.newAppendEntriesRequest` has no side effect unless it fails.
 /// - A leader steps down after a sender fails, and `GroupMembers.isNeglected` (no test): Ratis does not count the
 ///   restarted sender towards commits, or restarts none. See `LeaderStateImpl.restart` and `FollowerInfoMap`.
+/// - `EarlyElection` (`EarlyElectionTest`): `FollowerState.runImpl`; a follower accepts `startLeaderElection` in the
+///   name of its leader, and skips the pre-vote.
 /// - `ElectionBackoff` (`SlowDiskTest`): timeouts are read when a group opens.
 /// - `VoteRequests` (`VoteRequestsTest`): the callers of `resetConnectBackoff`.
 /// - `SilentPeers`, `StuckFollowers` (`SilentPeersTest`, `StuckFollowersTest`): `GrpcLogAppender.timeoutAppendRequest`.

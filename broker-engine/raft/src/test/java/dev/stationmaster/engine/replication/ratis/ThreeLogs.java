@@ -60,9 +60,13 @@ final class ThreeLogs implements AutoCloseable {
     /// Starts a group whose election timeout outlasts the test, and waits for its first leader. After a split vote the
     /// next election would wait for that timeout, so a group without a leader is replaced.
     static ThreeLogs startWithLeader(GroupId id, Path directory, Duration timeout) throws Exception {
+        return startWithLeader(id, directory, TestTimeouts.NODE.withElection(timeout));
+    }
+
+    static ThreeLogs startWithLeader(GroupId id, Path directory, NodeConfig.Timeouts timeouts) throws Exception {
         for (int attempt = 1; attempt <= START_ATTEMPTS; attempt++) {
             ThreeLogs group = new ThreeLogs(id);
-            group.start(directory.resolve("attempt-" + attempt), timeout, timeout);
+            group.start(directory.resolve("attempt-" + attempt), timeouts, timeouts.electionMax());
             try {
                 await().atMost(Duration.ofSeconds(5L * attempt)).until(() -> group.leader() != 0);
                 return group;
@@ -161,10 +165,10 @@ final class ThreeLogs implements AutoCloseable {
     }
 
     void start(Path directory) throws Exception {
-        start(directory, ELECTION_TIMEOUT, PATIENCE);
+        start(directory, TestTimeouts.NODE.withElection(ELECTION_TIMEOUT), PATIENCE);
     }
 
-    private void start(Path directory, Duration electionTimeout, Duration silenceTimeout) throws Exception {
+    private void start(Path directory, NodeConfig.Timeouts timeouts, Duration silenceTimeout) throws Exception {
         Map<Integer, Integer> ports = new HashMap<>();
         NODES.forEach(node -> ports.put(node, TestPorts.next()));
         for (int node : NODES) {
@@ -176,7 +180,7 @@ final class ThreeLogs implements AutoCloseable {
             IntUnaryOperator clusterPort =
                     other -> other == node ? ports.get(node) : own.get(other).port();
             RatisLogs server = new RatisLogs(
-                    config(directory, node, clusterPort).withTimeouts(TestTimeouts.NODE.withElection(electionTimeout)),
+                    config(directory, node, clusterPort).withTimeouts(timeouts),
                     environment(silenceTimeout),
                     NodeMetrics.NONE);
             if (merged != null) {
