@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.testing.StartsProcesses;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +47,8 @@ class NodePortsTest {
 
     @Test
     void nodeOneGetsThePortsBackWhenItsMonitorReportsThatItHasCaughtUp() throws Exception {
-        HttpServer monitor = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/healthz", this::report);
+        HttpServer monitor = HttpServer.create(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/healthz", this::report);
         monitor.start();
         try {
             start(2, "");
