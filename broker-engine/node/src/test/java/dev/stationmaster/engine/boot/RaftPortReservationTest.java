@@ -21,7 +21,7 @@ class RaftPortReservationTest {
                     .hasMessageContaining("No free Raft port between " + port);
         }
 
-        try (ServerSocket raft = new ServerSocket(port, 1, InetAddress.getByName(HOST))) {
+        try (ServerSocket raft = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             assertThat(raft.isBound()).isTrue();
         }
     }
