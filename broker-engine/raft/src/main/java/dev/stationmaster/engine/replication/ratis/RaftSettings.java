@@ -12,6 +12,8 @@ import java.util.logging.Logger;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2Error;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2Exception;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -28,11 +30,16 @@ final class RaftSettings {
     /// `java.util.logging` forgets the level of a logger that nobody refers to.
     private static final Logger GRPC_LOG = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
 
+    private static final Logger GRPC_SERVER_LOG = Logger.getLogger(GRPC_LOG.getName() + ".netty.NettyServerHandler");
+
     private RaftSettings() {}
 
     static RaftProperties of(NodeConfig config, int clusterPort) {
         // Ratis' copy of gRPC writes to standard error, where `logs` takes even a notice for a warning.
         GRPC_LOG.setLevel(Level.WARNING);
+        // It would also print a stack trace for each reply that was waiting when its peer died.
+        GRPC_SERVER_LOG.setFilter(record ->
+                !(record.getThrown() instanceof Http2Exception cause && cause.error() == Http2Error.STREAM_CLOSED));
         RaftProperties properties = new Folders();
         network(properties, config.peerHost(), clusterPort);
         log(properties, config.sync());

@@ -11,12 +11,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Filter;
 import java.util.logging.Level;
+import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.retry.MultipleLinearRandomRetry;
 import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2Error;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2Exception;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +35,22 @@ class RaftSettingsTest {
         Logger startup = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc.netty.TcpMetrics");
         assertThat(startup.isLoggable(Level.INFO)).isFalse();
         assertThat(startup.isLoggable(Level.WARNING)).isTrue();
+    }
+
+    @Test
+    void aReplyToADeadPeerIsNotLoggedButOtherStreamErrorsAre() {
+        RaftSettings.of(config(Path.of("/data").toAbsolutePath()), 1);
+
+        Filter filter = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc.netty.NettyServerHandler")
+                .getFilter();
+        assertThat(filter.isLoggable(streamError(Http2Error.STREAM_CLOSED))).isFalse();
+        assertThat(filter.isLoggable(streamError(Http2Error.PROTOCOL_ERROR))).isTrue();
+    }
+
+    private static LogRecord streamError(Http2Error error) {
+        LogRecord record = new LogRecord(Level.WARNING, "Stream Error");
+        record.setThrown(Http2Exception.streamError(1, error, "Stream closed before write could take place"));
+        return record;
     }
 
     @ParameterizedTest
