@@ -2,6 +2,7 @@ package dev.stationmaster.engine.replication.ratis;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -37,6 +38,9 @@ final class EntrySender extends GrpcLogAppender {
 
     /// Whether the follower has asked for an entry that it had acknowledged.
     private volatile boolean regressed;
+
+    /// The lowest index that the follower has asked for since it last accepted a request.
+    private final AtomicLong lowestRequested = new AtomicLong(Long.MAX_VALUE);
 
     EntrySender(
             RaftServer.Division server,
@@ -82,6 +86,19 @@ final class EntrySender extends GrpcLogAppender {
         repeatable.onReply(reply);
         if (reply.getResult() != AppendEntriesReplyProto.AppendResult.NOT_LEADER) {
             lease.onAccepted(reply.getServerReply().getCallId());
+        }
+        if (reply.getResult() == AppendEntriesReplyProto.AppendResult.INCONSISTENCY) {
+            onRejected(reply.getNextIndex());
+        } else {
+            lowestRequested.set(Long.MAX_VALUE);
+        }
+    }
+
+    /// Ratis searches backwards for the follower's last matching entry, and counts each step as an error. After an
+    /// outage it would sleep for the longest retry delay at every step. A step without progress still waits.
+    private void onRejected(long requestedIndex) {
+        if (requestedIndex < lowestRequested.getAndAccumulate(requestedIndex, Math::min)) {
+            getFollower().getErrorState().updateErrorCount(false);
         }
     }
 

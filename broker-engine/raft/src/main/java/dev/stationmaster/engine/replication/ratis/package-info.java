@@ -50,6 +50,8 @@
 ///   timeout.
 /// - `EntrySender` lowers the match index, because Ratis does not resend what a follower has acknowledged and lost
 ///   (`RaftRecoveryTest`): `FollowerInfoImpl.setSnapshotIndex`.
+/// - `EntrySender` resets the error count while it searches for a follower's last matching entry (`BacktrackingTest`):
+///   `GrpcLogAppender.Event.isError`.
 /// - `EntrySender` builds a request again if a reply raises the next index meanwhile, and excludes a purge while it
 ///   reads entries (`EntrySenderTest`): `LogAppenderBase.newAppendEntriesRequest` has no side effect unless it fails.
 /// - A leader steps down after a sender fails, and `GroupMembers.isNeglected` (no test): Ratis does not count the
