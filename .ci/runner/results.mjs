@@ -1,8 +1,8 @@
 // The last result of each part of the long run. The file is tracked, so that it is shared with the code that it describes.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { git, HOME } from "./checkout.mjs";
-import { PARTS } from "./parts.mjs";
+import { classesNaming, classOfFile, declaresTests, git, HOME, readModules, readTestSources } from "./checkout.mjs";
+import { PARTS, partsOf } from "./parts.mjs";
 
 /**
  * @typedef {import("./parts.mjs").Part} Part
@@ -15,6 +15,8 @@ import { PARTS } from "./parts.mjs";
  */
 
 const RESULTS_PATH = ".ci/long-results.txt";
+/** These only record results and test the runner. */
+const BOOKKEEPING = [".ci/runner/results.mjs", ".ci/runner/runner.test.mjs"];
 const HEADER = "# The last result of each part of the long run, written by ./verify. A + marks inputs with uncommitted changes.";
 const LINE = /^(\S+) +(passed|FAILED) +(\S+) +(\S+) +([\d.]+) min$/;
 
@@ -54,9 +56,27 @@ export function currentCommit({ inputs }) {
   return git("status", "--porcelain", "--", ...inputs) === "" ? commit : `${commit}+`;
 }
 
-/** Whether a part's inputs in the working tree equal those of a result's commit. @param {string} commit @param {Part} part */
-const isCurrent = (commit, part) =>
-  ![commit, currentCommit(part)].some((name) => name.endsWith("+")) && git("diff", "--quiet", commit, "--", ...part.inputs) !== undefined;
+/** Whether nothing that affects a part has changed since a result's commit. @param {string} commit @param {Part} part */
+function isCurrent(commit, part) {
+  if ([commit, currentCommit(part)].some((name) => name.endsWith("+"))) return false;
+  const changed = git("diff", "--name-only", "--no-renames", commit, "--", ...part.inputs);
+  return changed !== undefined && !changed.split("\n").some((file) => file !== "" && affects(file, part));
+}
+
+/**
+ * A test class affects only the parts that run it or a class that names it. A part's commands may use any file.
+ * @param {string} file one of the part's inputs @param {Part} part
+ */
+export function affects(file, part) {
+  if (part.commands) return true;
+  if (BOOKKEEPING.includes(file)) return false;
+  if (!/\/src\/test\/java\/.*Test\.java$/.test(file)) return true;
+  const sources = readModules().flatMap(readTestSources);
+  const changed = sources.find(({ name }) => name === classOfFile(file));
+  if (!changed || !declaresTests(changed)) return true;
+  const users = classesNaming(sources, [changed.name]).add(changed.name);
+  return sources.some((test) => users.has(test.name) && partsOf(test).includes(part));
+}
 
 /**
  * The parts that have not passed on this code: first those that failed, then those without a result, then the oldest.

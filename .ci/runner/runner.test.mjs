@@ -12,7 +12,7 @@ import { planJobs } from "./jobs.mjs";
 import { runInLanes } from "./lanes.mjs";
 import { parseOptions, selectNamed } from "./options.mjs";
 import { classesOf, classesThatDiffer, PARTS, partsOf } from "./parts.mjs";
-import { dueParts, fitsInto, lastPass, readResults, writeResult } from "./results.mjs";
+import { affects, dueParts, fitsInto, lastPass, readResults, writeResult } from "./results.mjs";
 import { affectedJavaClasses, filesToAnalyze, staticJobs } from "./static-checks.mjs";
 import { printSummary } from "./summary.mjs";
 
@@ -184,6 +184,16 @@ test("a part's result replaces its last one, and failed, missing and old results
   assert.equal(parseOptions(["--due", "--minutes", "90"]).minutes, 90);
   assert.throws(() => parseOptions(["--due", "--minutes", "1h"]), /1 to 9999, not '1h'/);
   assert.throws(() => parseOptions(["--minutes", "90"]), /needs --due/);
+});
+
+test("a changed test class makes only its own parts due, and those with commands", () => {
+  const affected = (/** @type {string} */ file) => ["node", "upgrades", "static"].filter((name) => affects(file, partNamed(name)));
+  const boot = "java/dev/stationmaster/engine/boot";
+  assert.deepEqual(affected(`broker-engine/node/src/test/${boot}/ReadinessTest.java`), ["node", "static"]);
+  assert.deepEqual(affected(".ci/runner/results.mjs"), ["static"]);
+  for (const file of [`src/main/${boot}/Node.java`, `src/test/${boot}/BareBroker.java`, `src/test/${boot}/DeletedTest.java`]) {
+    assert.deepEqual(affected(`broker-engine/node/${file}`), ["node", "upgrades", "static"]);
+  }
 });
 
 test("a free lane forks a running job, until one of that job's processes has ended", { timeout: 120_000 }, async (context) => {
