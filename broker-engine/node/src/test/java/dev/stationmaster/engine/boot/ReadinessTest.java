@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -36,7 +37,7 @@ class ReadinessTest {
         }
         Path streams = base.resolve("node-3/streams");
         Path aside = Files.move(streams, base.resolve("aside"));
-        Files.createFile(streams);
+        replaceWithFile(streams, base);
         cluster.createStation("orders", 1);
         await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             cluster.nats().publish("orders$1.final", "unread", new byte[500_000]);
@@ -57,6 +58,17 @@ class ReadinessTest {
 
         Files.move(Files.createSymbolicLink(base.resolve("link"), aside), streams, StandardCopyOption.ATOMIC_MOVE);
         awaitProbe(cluster, 3, READY);
+    }
+
+    /// The running node creates the directory again whenever it writes there.
+    private static void replaceWithFile(Path directory, Path base) throws IOException {
+        for (int attempt = 1; !Files.isRegularFile(directory); attempt++) {
+            try {
+                Files.createFile(directory);
+            } catch (FileAlreadyExistsException _) {
+                Files.move(directory, base.resolve("recreated-" + attempt));
+            }
+        }
     }
 
     private static void awaitProbe(InProcessCluster cluster, int node, String text) {
