@@ -11,7 +11,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,7 +18,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /// The readiness probe of the Helm chart on three nodes. It waits out the real grace period.
 @IntegrationTest
@@ -30,14 +28,15 @@ class ReadinessTest {
     private static final String READY = "{\"status\":\"ok\"}";
 
     @Test
-    void aNodeWithAStorageFaultIsNotReadyUnlessTheQuorumIsLost(
-            @TempDir Path base, @WithCluster(nodes = 3) InProcessCluster cluster) throws Exception {
+    void aNodeWithAStorageFaultIsNotReadyUnlessTheQuorumIsLost(@WithCluster(nodes = 3) InProcessCluster cluster)
+            throws Exception {
         for (int node = 1; node <= 3; node++) {
             awaitProbe(cluster, node, READY);
         }
-        Path streams = base.resolve("node-3/streams");
+        Path base = cluster.config(3).directory().getParent();
+        Path streams = cluster.config(3).directory().resolve("streams");
         Path aside = Files.move(streams, base.resolve("aside"));
-        replaceWithFile(streams, base);
+        Files.createFile(streams);
         cluster.createStation("orders", 1);
         await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             cluster.nats().publish("orders$1.final", "unread", new byte[500_000]);
@@ -58,17 +57,6 @@ class ReadinessTest {
 
         Files.move(Files.createSymbolicLink(base.resolve("link"), aside), streams, StandardCopyOption.ATOMIC_MOVE);
         awaitProbe(cluster, 3, READY);
-    }
-
-    /// The running node creates the directory again whenever it writes there.
-    private static void replaceWithFile(Path directory, Path base) throws IOException {
-        for (int attempt = 1; !Files.isRegularFile(directory); attempt++) {
-            try {
-                Files.createFile(directory);
-            } catch (FileAlreadyExistsException _) {
-                Files.move(directory, base.resolve("recreated-" + attempt));
-            }
-        }
     }
 
     private static void awaitProbe(InProcessCluster cluster, int node, String text) {
