@@ -490,6 +490,8 @@ final class GroupLoop implements LogReplica, GroupScope {
             events.execute(() -> stop(null));
             events.awaitStopped(timeoutMillis);
         } catch (InterruptedException e) {
+            // The caller has given up waiting, but the loop must still stop.
+            events.execute(() -> stop(null));
             Thread.currentThread().interrupt();
         }
     }

@@ -258,6 +258,18 @@ class GroupLoopTest {
         assertThat(heard).contains("snapshot needed");
     }
 
+    @Test
+    void aLoopStopsEvenIfItsCloseIsInterrupted() {
+        apply(batch(1, "busy", outcome -> {}));
+
+        Thread.currentThread().interrupt();
+        loop.close(10_000);
+        assertThat(Thread.interrupted()).isTrue();
+        go.countDown();
+
+        await().atMost(PATIENCE).until(() -> !loop.execute(() -> {}));
+    }
+
     private void lead() {
         go.countDown();
         leaderReady = true;
