@@ -5,6 +5,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.boot.InProcessCluster;
 import io.nats.client.ErrorListener;
+import io.nats.client.JetStreamApiException;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import java.time.Duration;
@@ -16,6 +17,9 @@ final class IncidentStage implements AutoCloseable {
     interface Step {
         void run(int round) throws Exception;
     }
+
+    private static final int TEMPORARILY_UNAVAILABLE = 10008;
+    private static final int ATTEMPTS_MAX = 5;
 
     final GatewayCluster cluster;
 
@@ -66,7 +70,7 @@ final class IncidentStage implements AutoCloseable {
         threads.add(Thread.ofVirtual().start(() -> {
             try {
                 for (int round = 1; isOpen; round++) {
-                    step.run(round);
+                    runUntilAvailable(step, round);
                     Thread.sleep(pauseMillis);
                 }
             } catch (Exception | AssertionError e) {
@@ -75,6 +79,20 @@ final class IncidentStage implements AutoCloseable {
                 }
             }
         }));
+    }
+
+    /// A starved node answers a request that has waited too long with an error that asks for a retry.
+    private static void runUntilAvailable(Step step, int round) throws Exception {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                step.run(round);
+                return;
+            } catch (JetStreamApiException e) {
+                if (e.getApiErrorCode() != TEMPORARILY_UNAVAILABLE || attempt == ATTEMPTS_MAX) {
+                    throw e;
+                }
+            }
+        }
     }
 
     io.nats.client.Connection nats(String name) throws Exception {
