@@ -423,7 +423,7 @@
       <activation><property><name>test</name></property></activation>
       <properties><test.excluded.tags/><test.clients.phase>process-test-classes</test.clients.phase></properties>
     </profile>
-    <!-- Each system gets its own PostgreSQL, as it gets its own JavaFX. By hand: -Dpostgres.system=… -Djavafx.platform=… -->
+    <!-- Each system gets its own PostgreSQL, as it gets its own JavaFX. For another system: -Dos.name=… -Dos.arch=… -->
     <profile>
       <id>linux-amd64</id>
       <activation><os><name>linux</name><arch>amd64</arch></os></activation>
