@@ -481,17 +481,19 @@ final class GroupLoop implements LogReplica, GroupScope {
             }
         });
         try {
-            if (asked && !written.await(timeoutMillis, TimeUnit.MILLISECONDS)) {
-                LOG.warn(
-                        "[group {}] The final checkpoint timed out after {} ms and was abandoned",
-                        group,
-                        timeoutMillis);
+            try {
+                if (asked && !written.await(timeoutMillis, TimeUnit.MILLISECONDS)) {
+                    LOG.warn(
+                            "[group {}] The final checkpoint timed out after {} ms and was abandoned",
+                            group,
+                            timeoutMillis);
+                }
+            } finally {
+                // The loop must stop even if the caller has given up waiting.
+                events.execute(() -> stop(null));
             }
-            events.execute(() -> stop(null));
             events.awaitStopped(timeoutMillis);
         } catch (InterruptedException e) {
-            // The caller has given up waiting, but the loop must still stop.
-            events.execute(() -> stop(null));
             Thread.currentThread().interrupt();
         }
     }

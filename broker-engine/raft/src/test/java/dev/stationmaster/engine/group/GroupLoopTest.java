@@ -267,7 +267,7 @@ class GroupLoopTest {
         assertThat(Thread.interrupted()).isTrue();
         go.countDown();
 
-        await().atMost(PATIENCE).until(() -> !loop.execute(() -> {}));
+        eventually().until(() -> !loop.execute(() -> {}));
     }
 
     private void lead() {
