@@ -236,6 +236,7 @@ export const de = {
     const number = count(found.count);
     const since = found.millis === null ? '' : span(now - found.millis);
     const by = found.member;
+    if (found.brokerCause === 'dead-letter-backlog') return 'wartet, bis Dead Letters gespeichert sind';
     switch (found.keyBlock?.cause) {
       case 'hot-key': return `${count(found.keyBlock.backlog)} warten hinter einem Schlüssel`;
       case 'dead-letter': return 'Schlüssel wartet auf einen Dead Letter';
@@ -281,10 +282,10 @@ export const de = {
       }
     },
     /** In the gateway's English where it depends on the case. */
-    remedy: ({ kind, details }) => ({
+    remedy: ({ kind, details, diagnosis }) => ({
       'expiring-backlog': 'Nachrichten lesen oder die Aufbewahrung verlängern.',
       'stuck-group': 'Die Consumer der Gruppe prüfen.',
-      'lagging-group': 'Die Consumer der Gruppe prüfen.',
+      'lagging-group': diagnosis?.brokerCause ? details.remedy : 'Die Consumer der Gruppe prüfen.',
       'schema-rejections': 'Den Producer oder das Schema korrigieren.',
     })[kind] ?? details.remedy,
     fault: (kind, service) => `${service} ${{

@@ -222,6 +222,7 @@ export const en = {
     const number = count(found.count);
     const since = found.millis === null ? '' : span(now - found.millis);
     const by = found.member;
+    if (found.brokerCause === 'dead-letter-backlog') return 'waits for dead letters to be stored';
     switch (found.keyBlock?.cause) {
       case 'hot-key': return `hot key (backlog ${count(found.keyBlock.backlog)})`;
       case 'dead-letter': return 'key waits for a dead letter';

@@ -158,6 +158,12 @@ public final class GroupCheck implements AttentionCheck {
             return Optional.empty();
         }
         String lag = ItemText.count(row.lag(), "message");
+        if (diagnosis.awaitsDeadLetters()) {
+            String problem = "waits until its dead letters are stored, with a lag of " + lag;
+            return Optional.of(
+                    item(row, station, AttentionView.LAGGING_GROUP, AttentionView.WARNING, problem, row.lag())
+                            .remedy("Check PostgreSQL, and the dead-letter station if there is one.", groupInfo(row)));
+        }
         KeyBlock block = diagnosis.keyBlock();
         if (block != null && !block.cause().equals(KeyBlock.HOT_KEY)) {
             return lagging(row, station, AttentionView.STUCK_GROUP, "has a blocked key and a lag of " + lag);

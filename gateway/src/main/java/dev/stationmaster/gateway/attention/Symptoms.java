@@ -43,7 +43,7 @@ final class Symptoms {
 
     private static boolean hasOwnCause(Item symptom) {
         Diagnosis diagnosis = symptom.diagnosis();
-        return diagnosis != null && diagnosis.kind() == Diagnosis.Kind.PAUSED;
+        return diagnosis != null && (diagnosis.kind() == Diagnosis.Kind.PAUSED || diagnosis.awaitsDeadLetters());
     }
 
     private static boolean endsConnections(Item cause) {

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// @param expiry with any kind; null unless retention is about to remove unread messages
 /// @param removals with any kind; null unless messages are known to have been removed unread
 /// @param keyBlock null unless order by key explains the lag; the kind is then [Kind#BEHIND] or [Kind#FALLING_BEHIND]
+/// @param brokerCause null unless the broker itself holds messages back, as for [#DEAD_LETTER_BACKLOG]; the kind is
+/// then [Kind#BEHIND]. Later releases may add causes.
 public record Diagnosis(
         Kind kind,
         @Nullable Long count,
@@ -20,7 +22,24 @@ public record Diagnosis(
         @Nullable String member,
         @Nullable UnreadExpiry expiry,
         @Nullable UnreadRemovals removals,
-        @Nullable KeyBlock keyBlock) {
+        @Nullable KeyBlock keyBlock,
+        @Nullable String brokerCause) {
+    /// The group makes dead letters faster than they are stored.
+    public static final String DEAD_LETTER_BACKLOG = "dead-letter-backlog";
+
+    /// Without `brokerCause`. New code starts with [#of].
+    public Diagnosis(
+            Kind kind,
+            @Nullable Long count,
+            @Nullable Long millis,
+            @Nullable Integer partition,
+            @Nullable String member,
+            @Nullable UnreadExpiry expiry,
+            @Nullable UnreadRemovals removals,
+            @Nullable KeyBlock keyBlock) {
+        this(kind, count, millis, partition, member, expiry, removals, keyBlock, null);
+    }
+
     /// Without `keyBlock`. New code starts with [#of].
     public Diagnosis(
             Kind kind,
@@ -97,33 +116,49 @@ public record Diagnosis(
         return kind == Kind.IDLE && count != null;
     }
 
+    public boolean awaitsDeadLetters() {
+        return DEAD_LETTER_BACKLOG.equals(brokerCause);
+    }
+
     public Diagnosis messages(long number) {
-        return new Diagnosis(kind, number, millis, partition, member, expiry, removals, keyBlock);
+        return new Diagnosis(kind, number, millis, partition, member, expiry, removals, keyBlock, brokerCause);
     }
 
     /// @param value as the kind has it; 0 for what is not known
     public Diagnosis time(long value) {
         return new Diagnosis(
-                kind, count, value == 0 ? null : (Long) value, partition, member, expiry, removals, keyBlock);
+                kind,
+                count,
+                value == 0 ? null : (Long) value,
+                partition,
+                member,
+                expiry,
+                removals,
+                keyBlock,
+                brokerCause);
     }
 
     public Diagnosis at(int number) {
-        return new Diagnosis(kind, count, millis, number, member, expiry, removals, keyBlock);
+        return new Diagnosis(kind, count, millis, number, member, expiry, removals, keyBlock, brokerCause);
     }
 
     public Diagnosis by(String name) {
-        return new Diagnosis(kind, count, millis, partition, name, expiry, removals, keyBlock);
+        return new Diagnosis(kind, count, millis, partition, name, expiry, removals, keyBlock, brokerCause);
     }
 
     public Diagnosis withExpiry(@Nullable UnreadExpiry forecast) {
-        return new Diagnosis(kind, count, millis, partition, member, forecast, removals, keyBlock);
+        return new Diagnosis(kind, count, millis, partition, member, forecast, removals, keyBlock, brokerCause);
     }
 
     public Diagnosis withRemovals(@Nullable UnreadRemovals removed) {
-        return new Diagnosis(kind, count, millis, partition, member, expiry, removed, keyBlock);
+        return new Diagnosis(kind, count, millis, partition, member, expiry, removed, keyBlock, brokerCause);
     }
 
     public Diagnosis withKeyBlock(@Nullable KeyBlock block) {
-        return new Diagnosis(kind, count, millis, partition, member, expiry, removals, block);
+        return new Diagnosis(kind, count, millis, partition, member, expiry, removals, block, brokerCause);
+    }
+
+    public Diagnosis withBrokerCause(String cause) {
+        return new Diagnosis(kind, count, millis, partition, member, expiry, removals, keyBlock, cause);
     }
 }

@@ -63,6 +63,12 @@ final class Diagnoses {
         if (group.isPartial()) {
             return Diagnosis.of(Kind.UNKNOWN);
         }
+        if (awaitsDeadLetters()) {
+            return Diagnosis.of(Kind.BEHIND)
+                    .messages(group.lag())
+                    .time(lag.ageMillis())
+                    .withBrokerCause(Diagnosis.DEAD_LETTER_BACKLOG);
+        }
         KeyDiagnoses keys = new KeyDiagnoses(group);
         Optional<KeyBlock> stuck = keys.stuck();
         if (stuck.isPresent()) {
@@ -102,6 +108,14 @@ final class Diagnoses {
         }
         Diagnosis diagnosis = Diagnosis.of(Kind.NO_PULL).messages(group.lag()).time(group.lastPullMillis());
         return members.names().size() == 1 ? diagnosis.by(members.names().getFirst()) : diagnosis;
+    }
+
+    private boolean awaitsDeadLetters() {
+        return group.partitions().stream()
+                .map(GroupFigures.OnPartition::consumer)
+                .filter(consumer -> consumer.undelivered() > 0)
+                .anyMatch(consumer ->
+                        consumer.delivery() != null && consumer.delivery().awaitsDeadLetters());
     }
 
     /// A limit of 1 is strict order, where reaching it is normal.

@@ -136,6 +136,17 @@ class AttentionListTest {
     }
 
     @Test
+    void aGroupThatWaitsForItsDeadLettersIsNotBlamedOnItsConsumers() {
+        station("orders", 3, "", "file");
+        group("orders", "billing", 500, Diagnosis.of(Kind.BEHIND).withBrokerCause(Diagnosis.DEAD_LETTER_BACKLOG));
+
+        assertThat(list().view(3, Rights.ROOT).items()).singleElement().satisfies(item -> {
+            assertThat(item.text()).contains("waits until its dead letters are stored");
+            assertThat(item.details().remedy()).startsWith("Check PostgreSQL");
+        });
+    }
+
+    @Test
     void aTemporaryQueueIsNotExpectedToSurviveItsNode() {
         station("amq.gen-1", 1, "", "memory");
         station("cache", 1, "", "memory");

@@ -28,6 +28,10 @@ class KeyDiagnosesTest {
             State state) {
         KeyOrderStatus status =
                 new KeyOrderStatus(5, blocked, isFull, 0, List.of(new BlockedKey("ana", backlog, 7, state, 1, NOW)));
+        return diagnose(lag, ageMillis, settledPerSecond, new DeliveryStats(Map.of(), status, true, false));
+    }
+
+    private static Diagnosis diagnose(long lag, long ageMillis, double settledPerSecond, DeliveryStats delivery) {
         GroupStats.Consumer consumer = Json.mapper()
                 .convertValue(
                         Map.of(
@@ -40,7 +44,7 @@ class KeyDiagnosesTest {
                                 "oldestUnsettledTs",
                                 NOW - ageMillis,
                                 "delivery",
-                                new DeliveryStats(Map.of(), status, true, false)),
+                                delivery),
                         GroupStats.Consumer.class);
         GroupFigures group = new GroupFigures(
                 "g", List.of(new GroupFigures.OnPartition(2, consumer, 0.0, settledPerSecond, settledPerSecond)));
@@ -55,6 +59,20 @@ class KeyDiagnosesTest {
         assertThat(diagnosis.keyBlock()).isEqualTo(new KeyBlock(KeyBlock.HOT_KEY, 2, 7, 800));
         assertThat(diagnose(1_000, YOUNG, 10, 900, false, 800, State.IN_FLIGHT).kind())
                 .isEqualTo(Diagnosis.Kind.KEEPS_UP);
+    }
+
+    @Test
+    void aBacklogOfDeadLettersIsTheCauseBeforeAnyKey() {
+        BlockedKey key = new BlockedKey("ana", 800, 7, State.DEAD_LETTER, 1, NOW);
+        KeyOrderStatus status = new KeyOrderStatus(5, 900, false, 0, List.of(key));
+        DeliveryStats paused = new DeliveryStats(Map.of(), status, true, false, false, true);
+
+        Diagnosis diagnosis = diagnose(1_000, YOUNG, 0, paused);
+
+        assertThat(diagnosis.kind()).isEqualTo(Diagnosis.Kind.BEHIND);
+        assertThat(diagnosis.brokerCause()).isEqualTo(Diagnosis.DEAD_LETTER_BACKLOG);
+        assertThat(diagnosis.keyBlock()).isNull();
+        assertThat(diagnose(0, YOUNG, 0, paused).brokerCause()).isNull();
     }
 
     @Test

@@ -69,6 +69,18 @@ class GroupOutputTest {
     }
 
     @Test
+    void aGroupThatWaitsForItsDeadLettersIsNotToldToAddMembers() {
+        Diagnosis diagnosis = Diagnosis.of(Kind.BEHIND).withBrokerCause(Diagnosis.DEAD_LETTER_BACKLOG);
+        GroupsView.Row row = new GroupsView.Row(
+                "orders", "billing", 1, 6, 6, 0, NOW - 44_000, 0.0, null, null, null, 0L, diagnosis, List.of());
+
+        assertThat(info(GroupView.builder(row, new GroupView.Settings(30_000, 3, -1, false, null))
+                        .build()))
+                .contains("Status: waits for dead letters to be stored", "Check PostgreSQL", "stationmaster doctor")
+                .doesNotContain("Add members");
+    }
+
+    @Test
     void roundingKeepsTheRangeWithinAFactorOfTwo() {
         for (long millis = 100; millis < 1_000_000_000; millis += millis / 50) {
             CatchUp range = CatchUp.between(millis * 4 / 5, millis * 4 / 3);

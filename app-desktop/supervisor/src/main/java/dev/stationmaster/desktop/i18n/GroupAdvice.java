@@ -43,6 +43,7 @@ public final class GroupAdvice {
         Diagnosis diagnosis = view.summary().diagnosis();
         return !view.causes().isEmpty()
                 && diagnosis.kind() != Diagnosis.Kind.PAUSED
+                && !diagnosis.awaitsDeadLetters()
                 && diagnosis.expiry() == null
                 && diagnosis.keyBlock() == null;
     }
@@ -61,6 +62,9 @@ public final class GroupAdvice {
 
     private static String lagText(GroupsView.Row row, long nowMillis) {
         Diagnosis diagnosis = row.diagnosis();
+        if (diagnosis.awaitsDeadLetters()) {
+            return t("group.sentence.dead-letter-backlog");
+        }
         Optional<KeyBlock> block = KeyOrderText.known(diagnosis.keyBlock());
         if (block.isPresent()) {
             return KeyOrderText.advice(block.get());
@@ -106,6 +110,9 @@ public final class GroupAdvice {
     public static Optional<Command> command(GroupsView.Row row) {
         String station = "--station=" + row.station();
         String group = "--group=" + row.group();
+        if (row.diagnosis().awaitsDeadLetters()) {
+            return Optional.of(new Command(List.of("doctor"), List.of(), List.of()));
+        }
         KeyBlock block = row.diagnosis().keyBlock();
         if (block != null) {
             return block.cause().equals(KeyBlock.DEAD_LETTER)

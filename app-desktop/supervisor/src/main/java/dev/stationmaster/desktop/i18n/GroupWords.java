@@ -35,6 +35,9 @@ public final class GroupWords {
 
     /// What is going on, with its evidence, in a few words.
     public static String diagnosis(Diagnosis found, long nowMillis) {
+        if (found.awaitsDeadLetters()) {
+            return t("diagnosis.dead-letter-backlog");
+        }
         Optional<KeyBlock> block = KeyOrderText.known(found.keyBlock());
         if (block.isPresent()) {
             return KeyOrderText.diagnosis(block.get());

@@ -60,13 +60,17 @@ import org.slf4j.LoggerFactory;
 ///               ▲   │ database away        ▲  │ no answer, no leader
 ///               └───┘                      └──┘
 /// ```
-/// A letter stays in its group's outbox until all of it is done, and so the outboxes bound what waits here. Letters
-/// without one (schema failures, reasons that came late) are bounded in bytes.
+/// A letter stays in its group's outbox until all of it is done, and so the outboxes bound the bytes that wait here.
+/// Consumers pause to bound the number. Letters without an outbox (schema failures, reasons that came late) are bounded
+/// in bytes.
 public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterWriter.class);
     private static final int BATCH_MAX = 100;
     private static final int GONE_BATCH_MAX = 1_000;
     private static final long LOOSE_BYTES_MAX = 64L << 20;
+
+    /// The heap that a waiting letter takes besides its headers and payload.
+    private static final long LETTER_OVERHEAD_BYTES = 1_000;
 
     /// While more letters wait than this, new ones go without their trails, which take more memory than small messages.
     private static final int TRAILS_MAX = 50_000;
@@ -112,7 +116,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
             long outboxId,
             Runnable onDone) {
         long bytes() {
-            return 200L + headers.length + row.payload().length;
+            return LETTER_OVERHEAD_BYTES + headers.length + row.payload().length;
         }
     }
 
@@ -605,7 +609,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
         return written.sum();
     }
 
-    /// Dead letters that this node has not yet stored or copied, including those that are being written.
+    @Override
     public int waiting() {
         return unwritten.unfinished() + refused.unfinished() + uncopied.unfinished();
     }

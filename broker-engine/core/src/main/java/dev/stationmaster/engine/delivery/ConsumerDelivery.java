@@ -70,6 +70,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     final MemberFaults faults;
     private final StreamBacklog backlog;
     private final PostponedLetters postponed;
+    private final DeadLetterBackpressure backpressure;
     private final DamagedMessages damaged;
     private final Readers readers = new Readers();
     private final String ackPrefix;
@@ -108,6 +109,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         this.faults = new MemberFaults(context, state);
         this.state.onTimedOut(faults::onTimedOut);
         this.postponed = new PostponedLetters(context, recorder);
+        this.backpressure = new DeadLetterBackpressure(context, stream.deadLetters(), postponed, this::deliver);
         this.damaged = new DamagedMessages(context, this::deliver);
         this.cursor = opening.cursor();
         this.backlog = new StreamBacklog(this, opening.passedOver());
@@ -175,6 +177,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     /// The dead letter of this message is on its way to the database.
     public final void onDeadLetterTaken(long sequence) {
         state.forgetTrail(sequence);
+        backpressure.onTaken();
         order.onDeadLetterTaken(sequence);
     }
 
@@ -341,7 +344,14 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return order.next();
     }
 
+    public final DeadLetterBackpressure backpressure() {
+        return backpressure;
+    }
+
     final boolean isStalled() {
+        if (backpressure.isActive()) {
+            return true;
+        }
         if (!isFull()) {
             return false;
         }
@@ -737,6 +747,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     /// A dead letter of this consumer found no room in the group's outbox.
     public final void onOutboxFull(long sequence, int deliveries, String reason) {
         postponed.add(new Exhausted(sequence, deliveries, reason));
+        backpressure.onPostponed();
     }
 
     /// Arms the timer for whatever comes first.
@@ -804,6 +815,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             }
             recorder.close(reason == CloseReason.DELETED ? NOT_FOUND : STOPPED);
             postponed.close();
+            backpressure.close();
             messages.close();
             order.close();
             onClosed(reason);

@@ -16,6 +16,11 @@ public interface DeadLetterSink {
     /// @return false when this node does not know yet what is to become of it: to be brought again later
     boolean take(GroupScope context, PartitionView partition, DeadLetter letter, List<FailedDelivery> trail);
 
+    /// Dead letters that this node has not yet stored or copied, including those that are being written.
+    default int waiting() {
+        return 0;
+    }
+
     /// Whether a message of this stream becomes a dead letter when its consumer gives it up.
     boolean keepsGivenUp(PartitionView partition);
 

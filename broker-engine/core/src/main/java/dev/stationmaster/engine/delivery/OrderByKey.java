@@ -155,7 +155,8 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
 
     /// Messages that wait for a redelivery do not count: their predecessors could never be delivered.
     private boolean isStalled() {
-        return consumer.isStalled() && state.inWork() >= consumer.config().maxAckPending();
+        return consumer.backpressure().isActive()
+                || (consumer.isStalled() && state.inWork() >= consumer.config().maxAckPending());
     }
 
     private @Nullable StoredMessage loadReady(long sequence) {

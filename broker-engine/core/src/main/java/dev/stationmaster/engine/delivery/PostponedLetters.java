@@ -41,6 +41,10 @@ final class PostponedLetters {
         arm();
     }
 
+    int size() {
+        return letters.size();
+    }
+
     private void arm() {
         if (!armed && !letters.isEmpty()) {
             armed = true;

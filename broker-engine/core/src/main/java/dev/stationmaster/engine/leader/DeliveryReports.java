@@ -38,7 +38,9 @@ final class DeliveryReports {
                         .filter(QueuePolicy::hasPriorities)
                         .isPresent();
         boolean keepsDeadLetters = consumer.partition().config().keepsDeadLetters();
-        if (passesOver || keepsDeadLetters || consumer.isAtRetryLimit() || !policy.equals(DeliveryPolicy.NONE)) {
+        boolean awaitsDeadLetters = consumer.backpressure().wasRecentlyActive();
+        boolean isLimited = awaitsDeadLetters || consumer.isAtRetryLimit();
+        if (passesOver || keepsDeadLetters || isLimited || !policy.equals(DeliveryPolicy.NONE)) {
             figures.set(
                     "delivery",
                     JSON.valueToTree(new DeliveryStats(
@@ -46,7 +48,8 @@ final class DeliveryReports {
                             consumer.keyOrder(),
                             passesOver,
                             keepsDeadLetters,
-                            consumer.isAtRetryLimit())));
+                            consumer.isAtRetryLimit(),
+                            awaitsDeadLetters)));
         }
     }
 

@@ -232,6 +232,16 @@ class DeadLetterWriterTest {
     }
 
     @Test
+    void smallRejectedMessagesCountWithTheHeapThatTheyTake() {
+        Message message = new Message("orders$1.final", "", new byte[0], new byte[1]);
+        int taken = 0;
+        while (writer.takeRefused("orders", 1, message, "not JSON")) {
+            taken++;
+        }
+        assertThat(taken).isBetween(50_000, 70_000).isEqualTo(writer.waiting());
+    }
+
+    @Test
     void aBacklogIsSettledInSmallCommands() {
         station("orders", "");
         for (int i = 1; i <= 1000; i++) {

@@ -42,6 +42,9 @@ public final class DeliveryWorld implements DeadLetterSink {
     /// Replaces the result of lookups, unless it is null.
     CompletableFuture<Set<Long>> slowLookup;
 
+    /// The dead letters that this node has not stored yet.
+    int unstored;
+
     public GroupLeader desk;
     private int replies;
 
@@ -63,6 +66,11 @@ public final class DeliveryWorld implements DeadLetterSink {
                 ClusterFacts.NONE,
                 StreamLocator.NONE);
         group.lead(desk);
+    }
+
+    @Override
+    public int waiting() {
+        return unstored;
     }
 
     public DeliveryWorld stream(String name, String... subjects) {
