@@ -356,6 +356,35 @@ class ManagementTest {
     }
 
     @Test
+    void theEmptyCauseSelectsOnlyDeadLettersThatReachedMaxDeliveries() {
+        for (String reason : List.of("", "timeout")) {
+            gateway.metadata
+                    .deadLetters()
+                    .add(new NewDeadLetter(
+                            "stream:CAUSES",
+                            1,
+                            79,
+                            1 + reason.length(),
+                            DeadLetter.Kind.POISON,
+                            "billing",
+                            reason,
+                            2,
+                            "shop",
+                            Map.of(),
+                            new byte[0],
+                            Instant.now(),
+                            Instant.now()));
+        }
+        assertThat(read("deadletters?station=stream:CAUSES&cause=", DeadLettersView.class)
+                        .deadLetters())
+                .extracting(DeadLettersView.DeadLetter::reason)
+                .containsExactly("");
+        assertThat(read("deadletters?station=stream:CAUSES", DeadLettersView.class)
+                        .total())
+                .isEqualTo(2);
+    }
+
+    @Test
     void listsResendsAndDropsDeadLetters() {
         gateway.brokers.station("dead", 1);
         long id = gateway.metadata

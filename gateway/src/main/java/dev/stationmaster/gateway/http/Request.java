@@ -76,6 +76,11 @@ public final class Request implements ParameterSource {
         return head.query(name);
     }
 
+    /// Whether the query names a parameter, even with an empty value.
+    public boolean hasQuery(String name) {
+        return head.target().query().containsKey(name);
+    }
+
     @Override
     public Optional<String> parameter(String name) {
         return route().names(name) ? Optional.of(pathValue(name)) : query(name);

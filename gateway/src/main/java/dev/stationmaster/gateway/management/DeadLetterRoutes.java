@@ -35,11 +35,13 @@ public final class DeadLetterRoutes {
     }
 
     private DeadLettersView list(ApiRequest<Void> request) {
+        // The empty cause is that of dead letters which reached max deliveries.
+        boolean hasCause = request.http().hasQuery(DeadLetterEndpoints.CAUSE.name());
         LetterSelection which = new LetterSelection(
                 null,
                 DeadLetterEndpoints.STATION.of(request),
                 DeadLetterEndpoints.GROUP.of(request),
-                DeadLetterEndpoints.CAUSE.maybeOf(request).orElse(null),
+                hasCause ? DeadLetterEndpoints.CAUSE.of(request) : null,
                 DeadLetterEndpoints.TEXT.of(request));
         return deadLetters.list(
                 which,

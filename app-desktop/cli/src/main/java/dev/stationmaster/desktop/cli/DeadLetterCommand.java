@@ -124,8 +124,13 @@ final class DeadLetterCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             which.requireNames(api);
             QueueArgument.loadLabels(api, remote);
+            LetterSelection selection =
+                    causes ? new LetterSelection(null, which.station, null, null, null) : which.selection(null);
             DeadLettersView view = api.deadLetters(
-                    which.selection(null), "", causes ? 1 : limit, remote.json() ? DeadLettersView.CAUSE_IDS_MAX : 0);
+                    selection, "", causes ? 1 : limit, remote.json() ? DeadLettersView.CAUSE_IDS_MAX : 0);
+            if (causes && !selection.equals(which.selection(null))) {
+                Output.stderr().printNotice("The summary by cause ignores --group, --cause and --text.");
+            }
             List<String> queued = MoveBackCommand.notices(api, which.station);
             if (remote.json()) {
                 Output.stdout().printJson(causes ? view.causes() : view);

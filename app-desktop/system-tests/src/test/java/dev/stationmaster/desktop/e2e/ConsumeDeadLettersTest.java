@@ -38,6 +38,9 @@ class ConsumeDeadLettersTest {
         assertThat(deadLetters).hasSize(1);
         assertThat(deadLetters.get(0).path("reason").asString()).isEqualTo("Betrag ist ungültig");
         String id = deadLetters.get(0).path("id").asString();
+        Product.Result summary = run("dls", "ls", "--station=" + STATION, "--causes", "--cause=other");
+        assertThat(summary.out()).contains(STATION);
+        assertThat(summary.err()).contains("The summary by cause ignores");
 
         CompletableFuture<Product.Result> member = CompletableFuture.supplyAsync(
                 () -> Product.run(
