@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -93,6 +94,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
     private final RetryQueue<Long> goneStreams =
             new RetryQueue<>("dead-letters-of-gone-streams", GONE_BATCH_MAX, stream -> 1, this::removeStreams);
     private final AtomicLong looseBytes = new AtomicLong();
+    private final AtomicInteger expected = new AtomicInteger();
     private final LongAdder written = new LongAdder();
     /// Why a letter was last refused. Written by the two threads that write rows.
     private volatile @Nullable DatabaseFault refusal;
@@ -142,14 +144,11 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
         if (store.isPresent() && !isNamed(partition.streamId())) {
             return false;
         }
-        // An empty reason means that the deliveries ran out.
-        boolean lacksReason =
-                letter.reason().isEmpty() && !trail.isEmpty() && trail.getLast().outcome() == Delivery.Outcome.GIVEN_UP;
         NewDeadLetter row = row(
                 partition,
                 letter.consumer(),
                 letter.deliveries(),
-                lacksReason ? NewDeadLetter.NO_REASON : letter.reason(),
+                letter.reason(),
                 letter.message(),
                 instant(letter.groupTimeNanos()));
         if (row == null) {
@@ -276,7 +275,8 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
         } catch (DamagedRecordException _) {
             return false;
         }
-        NewDeadLetter row = message == null ? null : row(partition, consumer, 1, reason, message, Instant.now());
+        String stated = reason.isEmpty() ? NewDeadLetter.NO_REASON : reason;
+        NewDeadLetter row = message == null ? null : row(partition, consumer, 1, stated, message, Instant.now());
         return message == null || row == null || offer(letter(row, message, consumer, null, 0));
     }
 
@@ -464,6 +464,12 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                         problem.getMessage());
             }
         }
+        // A stream that was deleted during the write may have had its rows removed before these arrived.
+        batch.stream()
+                .filter(letter -> !isWanted(letter))
+                .map(letter -> letter.row().streamId())
+                .distinct()
+                .forEach(goneStreams::add);
         written.add(batch.size() - left.size());
         List<Letter> done = new ArrayList<>();
         for (Letter letter : batch) {
@@ -610,6 +616,16 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
     }
 
     @Override
+    public void addExpected(int count) {
+        expected.addAndGet(count);
+    }
+
+    @Override
+    public int backlog() {
+        return expected.get() + waiting();
+    }
+
+    /// Dead letters that this node has not yet stored or copied, including those that are being written.
     public int waiting() {
         return unwritten.unfinished() + refused.unfinished() + uncopied.unfinished();
     }

@@ -1,7 +1,5 @@
 package dev.stationmaster.engine.delivery;
 
-import static dev.stationmaster.metadata.NewDeadLetter.NO_REASON;
-
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Exhausted;
@@ -109,7 +107,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         this.faults = new MemberFaults(context, state);
         this.state.onTimedOut(faults::onTimedOut);
         this.postponed = new PostponedLetters(context, recorder);
-        this.backpressure = new DeadLetterBackpressure(context, stream.deadLetters(), postponed, this::deliver);
+        this.backpressure =
+                new DeadLetterBackpressure(context, stream.deadLetters(), this::deadLettersInTransit, this::deliver);
         this.damaged = new DamagedMessages(context, this::deliver);
         this.cursor = opening.cursor();
         this.backlog = new StreamBacklog(this, opening.passedOver());
@@ -344,12 +343,16 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return order.next();
     }
 
+    private int deadLettersInTransit() {
+        return state.awaitingReason() + recorder.unappliedDeadLetters() + postponed.size();
+    }
+
     public final DeadLetterBackpressure backpressure() {
         return backpressure;
     }
 
     final boolean isStalled() {
-        if (backpressure.isActive()) {
+        if (backpressure.holdsDeliveries()) {
             return true;
         }
         if (!isFull()) {
@@ -658,7 +661,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         if (config.ackPolicy() == AckPolicy.ALL && isReplicated() && state.entry(sequence) != null) {
             // As in nats-server, it acknowledges the earlier messages.
             ackedCount += state.settle(sequence - 1);
-            return state.giveUp(sequence, reason.isEmpty() ? NO_REASON : reason);
+            return state.giveUp(sequence, reason);
         }
         if (config.ackPolicy() != AckPolicy.EXPLICIT || !stream.keepsGivenUp()) {
             return settle(subject, message.subject(), Disposition.DISCARDED);
@@ -668,8 +671,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             return false;
         }
         if (partition.config().keepsDeadLetters()) {
-            // Without a reason the message would stay in a stream that lets go of what is settled.
-            return state.giveUp(sequence, reason.isEmpty() ? NO_REASON : reason)
+            return state.giveUp(sequence, reason)
                     || awaitsDeadLetter(sequence)
                     || settle(subject, message.subject(), Disposition.DISCARDED);
         }
@@ -747,7 +749,6 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     /// A dead letter of this consumer found no room in the group's outbox.
     public final void onOutboxFull(long sequence, int deliveries, String reason) {
         postponed.add(new Exhausted(sequence, deliveries, reason));
-        backpressure.onPostponed();
     }
 
     /// Arms the timer for whatever comes first.

@@ -16,8 +16,13 @@ public interface DeadLetterSink {
     /// @return false when this node does not know yet what is to become of it: to be brought again later
     boolean take(GroupScope context, PartitionView partition, DeadLetter letter, List<FailedDelivery> trail);
 
-    /// Dead letters that this node has not yet stored or copied, including those that are being written.
-    default int waiting() {
+    /// Counts failed messages that will be [taken][#take] later. Thread-safe.
+    ///
+    /// @param count negative for those that are no longer expected
+    default void addExpected(int count) {}
+
+    /// The dead letters that this node expects, or has not yet stored or copied. Thread-safe.
+    default int backlog() {
         return 0;
     }
 

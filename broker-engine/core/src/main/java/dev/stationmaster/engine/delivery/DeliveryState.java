@@ -9,6 +9,7 @@ import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.partition.PartitionView.Pending;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.metadata.DeadLetter.Delivery.Outcome;
+import dev.stationmaster.metadata.NewDeadLetter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -642,7 +643,9 @@ public final class DeliveryState {
     /// Takes a message out as a dead letter, with the reason the client gave.
     ///
     /// @return false when it was settled before
-    boolean giveUp(long sequence, String reason) {
+    boolean giveUp(long sequence, String stated) {
+        // An empty reason means that the deliveries ran out, which does not settle the message in every stream.
+        String reason = stated.isEmpty() ? NewDeadLetter.NO_REASON : stated;
         GivenUp waiting = givenUp.remove(sequence);
         if (waiting != null) {
             draft.exhausted(sequence, waiting.deliveries, reason);
@@ -653,6 +656,11 @@ public final class DeliveryState {
             exhaust(sequence, entry, reason, Outcome.GIVEN_UP);
         }
         return entry != null;
+    }
+
+    /// The messages that were given up and wait for a reason.
+    int awaitingReason() {
+        return givenUp.size();
     }
 
     /// Work goes on: the ack wait starts anew, also when it was over and nobody has the message yet.

@@ -155,7 +155,7 @@ final class OrderByKey implements DeliveryOrder, DeliveryState.Observer {
 
     /// Messages that wait for a redelivery do not count: their predecessors could never be delivered.
     private boolean isStalled() {
-        return consumer.backpressure().isActive()
+        return consumer.backpressure().holdsDeliveries()
                 || (consumer.isStalled() && state.inWork() >= consumer.config().maxAckPending());
     }
 

@@ -90,6 +90,10 @@ final class ProgressDraft {
         return settledCount + dispositions.size() + exhausted.size() + delays.size();
     }
 
+    int exhaustedCount() {
+        return exhausted.size();
+    }
+
     boolean isEmpty() {
         return !delivered && urgent() == 0 && counts.isEmpty();
     }

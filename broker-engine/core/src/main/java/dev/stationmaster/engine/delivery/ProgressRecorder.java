@@ -54,6 +54,7 @@ final class ProgressRecorder {
     private boolean pausing;
 
     private int skipsInFlight;
+    private int exhaustedInFlight;
 
     private @Nullable DeliveryState state;
     private GroupScope.@Nullable Timer timer;
@@ -120,6 +121,10 @@ final class ProgressRecorder {
 
     void follow(DeliveryState followed) {
         state = followed;
+    }
+
+    int unappliedDeadLetters() {
+        return draft.exhaustedCount() + exhaustedInFlight;
     }
 
     boolean isReplicated() {
@@ -209,6 +214,7 @@ final class ProgressRecorder {
             long number = next++;
             ConsumerProgress progress = draft.take(current.deliveredStream(), current.deliveredConsumer());
             underWay.put(number, progress);
+            exhaustedInFlight += progress.exhausted().size();
             PartitionCommand record = new PartitionCommand.Progress(streamId, consumer, progress);
             if (awaited && !inMemory) {
                 context.propose(record, outcome -> onOutcome(number, progress, outcome));
@@ -222,6 +228,7 @@ final class ProgressRecorder {
 
     private void onOutcome(long number, ConsumerProgress progress, Outcome outcome) {
         underWay.remove(number);
+        exhaustedInFlight -= progress.exhausted().size();
         if (closed) {
             return;
         }

@@ -38,7 +38,7 @@ final class DeliveryReports {
                         .filter(QueuePolicy::hasPriorities)
                         .isPresent();
         boolean keepsDeadLetters = consumer.partition().config().keepsDeadLetters();
-        boolean awaitsDeadLetters = consumer.backpressure().wasRecentlyActive();
+        boolean awaitsDeadLetters = consumer.backpressure().wasRecentlyPaused();
         boolean isLimited = awaitsDeadLetters || consumer.isAtRetryLimit();
         if (passesOver || keepsDeadLetters || isLimited || !policy.equals(DeliveryPolicy.NONE)) {
             figures.set(

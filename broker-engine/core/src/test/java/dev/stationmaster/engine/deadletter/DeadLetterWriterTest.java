@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.deadletter;
 
+import static dev.stationmaster.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -318,6 +320,24 @@ class DeadLetterWriterTest {
         assertThat(fail("orders$1", 1, "")).isTrue();
         await().atMost(PATIENCE).until(() -> outbox.done.equals(List.of(1L)));
         assertThat(rows()).containsExactly(1L);
+    }
+
+    @Test
+    void aRowThatArrivesAfterItsStationWasDeletedIsRemoved() {
+        station("orders", "");
+        CompletableFuture<Void> deleted = new CompletableFuture<>();
+        fault = _ -> {
+            deleted.join();
+            return null;
+        };
+        fail("orders$1", 1, "");
+        writer.start();
+        eventually().until(() -> calls.get() == 1);
+        world.deleteStation("orders");
+        deleted.complete(null);
+
+        eventually().until(() -> outbox.done.size() == 1);
+        eventually().untilAsserted(() -> assertThat(rows()).isEmpty());
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.stationmaster.engine.message.Feature;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.message.QueuePolicy;
+import dev.stationmaster.metadata.NewDeadLetter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,33 @@ class DeadLetterBackpressureTest {
         world.group.advance(10_000);
         assertThat(world.messages(INBOX)).hasSize(1);
         assertThat(world.deadLetters).hasSize(2 * ALLOWANCE + 10).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void messagesThatStillWaitForTheirReasonCountTowardTheBacklog() {
+        createGroup("");
+        world.unstored = WAITING_DEAD_LETTERS_MAX - ALLOWANCE;
+        storeAndPull(ALLOWANCE).forEach(delivery -> world.ack(delivery, "+TERM"));
+
+        assertThat(storeAndPull(1)).isEmpty();
+        assertThat(world.deadLetters).isEmpty();
+        assertThat(world.backlog()).isEqualTo(WAITING_DEAD_LETTERS_MAX);
+
+        world.group.advance(2_000);
+        assertThat(world.deadLetters).hasSize(ALLOWANCE).allMatch(letter -> letter.endsWith(NewDeadLetter.NO_REASON));
+        assertThat(world.backlog()).isEqualTo(world.unstored);
+    }
+
+    @Test
+    void aLeaderThatStepsDownNoLongerCountsItsMessagesInTransit() {
+        createGroup("");
+        storeAndPull(10).forEach(delivery -> world.ack(delivery, "+TERM"));
+        storeAndPull(1);
+        assertThat(world.backlog()).isEqualTo(10);
+
+        world.group.abdicate();
+
+        assertThat(world.backlog()).isZero();
     }
 
     private void createGroup(String metadata) {

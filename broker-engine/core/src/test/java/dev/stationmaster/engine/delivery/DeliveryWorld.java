@@ -45,6 +45,8 @@ public final class DeliveryWorld implements DeadLetterSink {
     /// The dead letters that this node has not stored yet.
     int unstored;
 
+    private int expected;
+
     public GroupLeader desk;
     private int replies;
 
@@ -69,8 +71,13 @@ public final class DeliveryWorld implements DeadLetterSink {
     }
 
     @Override
-    public int waiting() {
-        return unstored;
+    public void addExpected(int count) {
+        expected += count;
+    }
+
+    @Override
+    public int backlog() {
+        return unstored + expected;
     }
 
     public DeliveryWorld stream(String name, String... subjects) {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.delivery;
 
+import static dev.stationmaster.metadata.NewDeadLetter.NO_REASON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.consumer.ConsumerProgress;
@@ -351,7 +352,9 @@ class PullDeliveryTest {
         world.group.advance(100);
         assertThat(world.deadLetters).containsExactly("g#1*2 bad", "g#4*2 without a word before");
         world.group.advance(1000);
-        assertThat(world.deadLetters).endsWith("g#2*2", "g#3*2").hasSize(4);
+        assertThat(world.deadLetters)
+                .endsWith("g#2*2 " + NO_REASON, "g#3*2 " + NO_REASON)
+                .hasSize(4);
         world.send("$SM.LEADER.GIVENUP.st$1", "", reason.formatted(2, "late"));
         assertThat(world.deadLetters).endsWith("g#2 settled late");
         assertThat(world.group.partitions.get("st$1").consumers.get("g").pending)
