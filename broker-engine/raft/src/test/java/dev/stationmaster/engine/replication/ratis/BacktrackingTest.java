@@ -16,8 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 @IntegrationTest
 class BacktrackingTest {
-    /// With the delay that follows errors after each step, the leader would need more than four minutes.
-    private static final int ENTRIES = 1000;
+    /// With the delay that follows errors after each step, the leader would need two and a half minutes. Each step
+    /// resends all later entries, so more would make the test depend on the machine's speed.
+    private static final int ENTRIES = 300;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
