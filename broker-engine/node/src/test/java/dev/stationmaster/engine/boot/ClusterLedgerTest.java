@@ -67,8 +67,9 @@ class ClusterLedgerTest {
             eventually(() -> assertThat(terms(root)).containsExactly(20L, 3L, 0L, 0L, 1L, 1L, 15L));
             assertThat(Ledgers.of(root, "archive").path("sinceCreation").asBoolean())
                     .isTrue();
-            assertThat(List.of(removedBy(root, 7), removedBy(root, 39), removedBy(root, 40)))
-                    .containsExactly("purge", "delete", "age");
+            // The consumer does not want the last message, which may expire after its backlog.
+            eventually(() -> assertThat(List.of(removedBy(root, 7), removedBy(root, 39), removedBy(root, 40)))
+                    .containsExactly("purge", "delete", "age"));
         }
     }
 
