@@ -107,6 +107,8 @@ class SystemMapTest {
             assertThat(map.vertices())
                     .extracting(Vertex::label)
                     .doesNotHaveDuplicates()
+                    // The sensor connects for each message, which is reported as its problem after 30 connections.
+                    .filteredOn(label -> !label.startsWith("An unnamed MQTT client"))
                     .allMatch(FLOWS::contains);
             assertThat(map.flows()).allMatch(flow -> flow.goneSinceMillis() == 0);
             assertThat(map.vertices())
