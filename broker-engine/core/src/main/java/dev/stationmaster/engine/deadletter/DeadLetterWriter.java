@@ -47,6 +47,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -93,6 +95,10 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
             new RetryQueue<>("dead-letter-copies", BATCH_MAX, Letter::bytes, this::copy);
     private final RetryQueue<Long> goneStreams =
             new RetryQueue<>("dead-letters-of-gone-streams", GONE_BATCH_MAX, stream -> 1, this::removeStreams);
+
+    /// Inserts share it. The removal of a deleted stream's rows waits for them, so that it misses none.
+    private final ReadWriteLock rowsLock = new ReentrantReadWriteLock();
+
     private final AtomicLong looseBytes = new AtomicLong();
     private final AtomicInteger expected = new AtomicInteger();
     private final LongAdder written = new LongAdder();
@@ -255,6 +261,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
     }
 
     private List<Long> removeStreams(List<Long> ids) {
+        rowsLock.writeLock().lock();
         try {
             store.orElseThrow().removeStreams(ids);
             return List.of();
@@ -264,6 +271,8 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                     ids.size(),
                     e.getMessage());
             return ids;
+        } finally {
+            rowsLock.writeLock().unlock();
         }
     }
 
@@ -412,13 +421,22 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
     }
 
     private List<Letter> writeNew(List<Letter> all) {
-        return write(all, refused::add);
+        return writeLocked(all, refused::add);
     }
 
     private List<Letter> writeRefused(List<Letter> all) {
         List<Letter> left = new ArrayList<>();
-        left.addAll(write(all, left::add));
+        left.addAll(writeLocked(all, left::add));
         return left;
+    }
+
+    private List<Letter> writeLocked(List<Letter> all, Consumer<Letter> onRefused) {
+        rowsLock.readLock().lock();
+        try {
+            return write(all, onRefused);
+        } finally {
+            rowsLock.readLock().unlock();
+        }
     }
 
     /// Writes rows: together, or one by one when one of them is refused, so that it does not keep the others out.
@@ -464,12 +482,6 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                         problem.getMessage());
             }
         }
-        // A stream that was deleted during the write may have had its rows removed before these arrived.
-        batch.stream()
-                .filter(letter -> !isWanted(letter))
-                .map(letter -> letter.row().streamId())
-                .distinct()
-                .forEach(goneStreams::add);
         written.add(batch.size() - left.size());
         List<Letter> done = new ArrayList<>();
         for (Letter letter : batch) {

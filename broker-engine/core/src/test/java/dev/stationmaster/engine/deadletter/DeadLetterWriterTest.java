@@ -333,7 +333,9 @@ class DeadLetterWriterTest {
         fail("orders$1", 1, "");
         writer.start();
         eventually().until(() -> calls.get() == 1);
+        long streamId = world.group.named("orders$1").streamId();
         world.deleteStation("orders");
+        writer.onStreamDeleted(streamId);
         deleted.complete(null);
 
         eventually().until(() -> outbox.done.size() == 1);
