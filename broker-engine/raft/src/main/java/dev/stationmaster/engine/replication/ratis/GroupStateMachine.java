@@ -66,6 +66,7 @@ final class GroupStateMachine extends BaseStateMachine {
     private volatile boolean closing;
     private volatile boolean leaving;
     private volatile @Nullable RaftStorage raftStorage;
+    private volatile Runnable beforeLogCloses = () -> {};
 
     /// What protects one replica beyond Ratis.
     record Safeguards(HighWaterMark mark, ReplicaGuard guard, LeaderLease lease, ElectionBackoff.Votes votes) {}
@@ -140,6 +141,10 @@ final class GroupStateMachine extends BaseStateMachine {
     /// The division is closed on purpose from now on.
     void onClosing() {
         closing = true;
+    }
+
+    void setBeforeLogCloses(Runnable action) {
+        beforeLogCloses = action;
     }
 
     /// Whether the leader is about to remove this peer, upon which Ratis closes the division.
@@ -296,23 +301,6 @@ final class GroupStateMachine extends BaseStateMachine {
     }
 
     @Override
-    public void notifyServerShutdown(RoleInfoProto role, boolean allServers) {
-        if (leaving) {
-            // The node closes a removed replica soon. If it does not, the removal may still need this peer's vote.
-            CompletableFuture.delayedExecutor(REMOVAL_SECONDS_MAX, TimeUnit.SECONDS)
-                    .execute(this::onShutdown);
-        } else {
-            onShutdown();
-        }
-    }
-
-    private void onShutdown() {
-        if (!closing) {
-            replica.onLogFailed("Ratis closed the group unexpectedly");
-        }
-    }
-
-    @Override
     public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex firstInLog) {
         // A new peer is notified even if the leader has the whole log.
         if (firstInLog.getIndex() > 0) {
@@ -332,9 +320,25 @@ final class GroupStateMachine extends BaseStateMachine {
         return checkpoints;
     }
 
+    /// Called whenever the division closes, before its log does. This is the only notification when Ratis closes the
+    /// division after an error, such as a failed write of the configuration.
     @Override
     public void close() {
         getLifeCycle().checkStateAndClose(() -> LOG.debug("[group {}] state machine closed", group));
+        if (leaving) {
+            // The node closes a removed replica soon. If it does not, the removal may still need this peer's vote.
+            CompletableFuture.delayedExecutor(REMOVAL_SECONDS_MAX, TimeUnit.SECONDS)
+                    .execute(this::reportUnexpectedClose);
+        } else {
+            reportUnexpectedClose();
+        }
+        beforeLogCloses.run();
+    }
+
+    private void reportUnexpectedClose() {
+        if (!closing) {
+            onStorageFailed("Ratis closed the group unexpectedly; the node's log has the cause");
+        }
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.stationmaster.engine.replication.LogProblem;
 import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Comparator;
@@ -38,7 +37,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
-import org.apache.ratis.util.AwaitToRun;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,6 +63,7 @@ final class RatisLog implements ReplicatedLog {
     private final LogPurge purge;
     private final ReplicaMonitor monitor;
     private final EarlyElection earlyElection;
+    private final DivisionShutdown shutdown;
     private final AtomicLong calls = new AtomicLong();
 
     RatisLog(
@@ -92,6 +91,8 @@ final class RatisLog implements ReplicatedLog {
                 new LogScrub(files, division.getRaftLog(), stateMachine.replica(), this::forgetUpTo, scrubInterval);
         this.monitor = new ReplicaMonitor(this, division, files, scrub, new MemberPoll(names, division, this.members));
         this.earlyElection = new EarlyElection(group, names, division, this.members);
+        this.shutdown = new DivisionShutdown(group, division);
+        stateMachine.setBeforeLogCloses(shutdown::stopCacheEviction);
     }
 
     @Override
@@ -334,30 +335,9 @@ final class RatisLog implements ReplicatedLog {
     @Override
     public void closeBroken(String reason) {
         LOG.error("[group {}] closing this node's replica: {}", group, reason);
-        beforeClose();
-        division.close();
-    }
-
-    /// The replica is closed on purpose from now on.
-    ///
-    /// Ratis 3.3 closes a log under the log's lock and joins the thread there that evicts cached entries. It may
-    /// wait for the same lock, as it does after a change of leader: neither would ever go on. Ended here, it is
-    /// joined at once. Waits for it.
-    void beforeClose() {
         stateMachine.onClosing();
-        RaftLog log = division.getRaftLog();
-        try {
-            Field eviction = log.getClass().getDeclaredField("cacheEviction");
-            eviction.setAccessible(true);
-            if (eviction.get(log) instanceof AwaitToRun running) {
-                running.close();
-            }
-        } catch (ReflectiveOperationException | RuntimeException other) {
-            LOG.warn(
-                    "[group {}] Closing the log while its cache eviction is still running: {}",
-                    group,
-                    other.toString());
-        }
+        shutdown.stopApplying();
+        division.close();
     }
 
     GroupMembers members() {

@@ -54,7 +54,6 @@ public final class RatisLogs implements ReplicatedLogs {
     /// For a peer to send its HTTP/2 preface; gRPC's default is two minutes.
     private static final int HANDSHAKE_SECONDS_MAX = 10;
 
-    private static final Duration PREPARE_MAX = Duration.ofSeconds(1);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(3);
     private static final long OPEN_FREE_BYTES_MIN = 256 * 1024;
 
@@ -282,7 +281,7 @@ public final class RatisLogs implements ReplicatedLogs {
         GroupStateMachine stateMachine = stateMachines.remove(id);
         try {
             if (log != null) {
-                log.beforeClose();
+                GroupStateMachine.of(log.division()).onClosing();
                 server.groupManagement(GroupManagementRequest.newRemove(
                         ClientId.emptyClientId(), server.getId(), calls.incrementAndGet(), id, false, false));
             } else if (stateMachine != null) {
@@ -369,11 +368,7 @@ public final class RatisLogs implements ReplicatedLogs {
         mergedHeartbeats.close();
         heartbeatReplay.close();
         monitor.close();
-        List<TimedStep> prepared = logs.values().stream()
-                .map(log ->
-                        TimedStep.start("stopping the log cache eviction of group " + log.group(), log::beforeClose))
-                .toList();
-        prepared.forEach(log -> log.await(PREPARE_MAX));
+        stateMachines.values().forEach(GroupStateMachine::onClosing);
         // After the logs, Ratis waits seconds for each connection to a peer, which may be stopping too.
         TimedStep.start("closing the Raft server of node " + config.node(), server::close)
                 .await(CLOSE_MAX, () -> openGroups().isEmpty());

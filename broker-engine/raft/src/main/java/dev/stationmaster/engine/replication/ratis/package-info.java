@@ -68,8 +68,8 @@
 /// - `SnapshotNotificationThrottle` (no test): `GrpcLogAppender.run`.
 /// - `ClosedReplicaFilter`, in the log configuration (`ProcessLogTest`, `BackupRestoreTest`): the message in
 ///   `RaftServerImpl.appendEntriesAsync`.
-/// - `RatisLog.beforeClose` avoids a deadlock with a cache eviction (`RatisLogsCloseTest`): **reflection** on the field
-///   `SegmentedRaftLog.cacheEviction`.
+/// - `DivisionShutdown` (`RatisLogsCloseTest`): **reflection** on the fields `SegmentedRaftLog.cacheEviction` and
+///   `StateMachineUpdater.stopIndex`. `ServerState.close` closes the state machine before the log.
 ///
 /// ### Missing APIs
 /// - `LeaderCommits` (`LeaderCommitsTest`): `commitInfos` in appends.

@@ -9,7 +9,9 @@ import dev.stationmaster.engine.replication.Payloads;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.testing.IntegrationTest;
 import dev.stationmaster.testing.TestPorts;
+import java.io.IOException;
 import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.util.AutoCloseableLock;
@@ -29,7 +30,7 @@ import org.apache.ratis.util.SizeInBytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Ratis closes a log under the log's lock and joins its eviction thread there, which may wait for that lock.
+/// The cases in which Ratis would hang while it closes a group, or close it without a notification.
 @IntegrationTest
 class RatisLogsCloseTest {
     private static final Duration STOP_MAX = Duration.ofMinutes(1);
@@ -40,11 +41,79 @@ class RatisLogsCloseTest {
     @Test
     void aLogClosesThoughItsEvictionComesToTheLockWhileItCloses() throws Exception {
         RatisLogs logs = server();
-        RaftLogBase log = openLog(logs);
+        assertClosesDuringEviction(raftLog(openLog(logs)), logs::close);
+    }
+
+    @Test
+    void aLogThatRatisClosesDoesNotDeadlockWithItsEviction() throws Exception {
+        try (RatisLogs logs = server()) {
+            RatisLog log = openLog(logs);
+            assertClosesDuringEviction(raftLog(log), log.division()::close);
+        }
+    }
+
+    @Test
+    void aReplicaIsToldWhenRatisCannotWriteTheConfiguration() throws Exception {
+        try (RatisLogs logs = server()) {
+            RatisLog log = openLog(logs);
+            logs.close(GroupId.META);
+            Path obstacle = preventConfigurationWrites(log);
+            CompletableFuture<String> failure = new CompletableFuture<>();
+
+            logs.open(GroupId.META, List.of(1), new CountingReplica() {
+                @Override
+                public void onLogFailed(String reason) {
+                    failure.complete(reason);
+                }
+            });
+
+            assertThat(failure).succeedsWithin(STOP_MAX).asString().contains("Ratis closed");
+            logs.close(GroupId.META);
+            Files.delete(obstacle);
+            openLog(logs);
+        }
+    }
+
+    @Test
+    void aBrokenReplicaClosesThoughItsNextConfigurationCannotBeWritten() throws Exception {
+        try (RatisLogs logs = server()) {
+            openLog(logs);
+            logs.close(GroupId.META);
+            CompletableFuture<Void> applying = new CompletableFuture<>();
+            CompletableFuture<Void> released = new CompletableFuture<>();
+            // The configuration entry of the new term is committed with the old entry, and follows it.
+            RatisLog log = (RatisLog) logs.open(GroupId.META, List.of(1), new CountingReplica() {
+                @Override
+                public void onEntry(Position position, ByteBuffer header, Payloads payload, Runnable applied) {
+                    applying.complete(null);
+                    released.join();
+                    super.onEntry(position, header, payload, applied);
+                }
+            });
+            assertThat(applying).succeedsWithin(STOP_MAX);
+            preventConfigurationWrites(log);
+
+            Thread closing = Thread.ofPlatform().daemon().start(() -> log.closeBroken("the disk is full"));
+            await().atMost(STOP_MAX)
+                    .until(() -> Arrays.stream(closing.getStackTrace())
+                            .anyMatch(frame -> frame.getMethodName().equals("stopAndJoin")));
+            released.complete(null);
+
+            assertThat(closing.join(STOP_MAX)).as("closed within %s", STOP_MAX).isTrue();
+        }
+    }
+
+    /// Puts a directory where Ratis creates its temporary file.
+    private static Path preventConfigurationWrites(RatisLog log) throws IOException {
+        Path file = GroupStateMachine.of(log.division()).files().configuration().path();
+        return Files.createDirectory(file.resolveSibling(file.getFileName() + ".tmp"));
+    }
+
+    private static void assertClosesDuringEviction(RaftLogBase log, Runnable close) throws Exception {
         Thread evicting = evictionThread(log);
         Thread closing;
         try (AutoCloseableLock held = log.writeLock()) {
-            closing = Thread.ofPlatform().daemon().start(logs::close);
+            closing = Thread.ofPlatform().daemon().start(close);
             // Either the log's own close is at the lock now, or there is no eviction any more that could wait behind
             // it.
             await().atMost(Duration.ofSeconds(60))
@@ -59,7 +128,7 @@ class RatisLogsCloseTest {
     @Test
     void aServerClosesThoughTheLockOfALogIsNeverFree() throws Exception {
         RatisLogs logs = server();
-        RaftLogBase log = openLog(logs);
+        RaftLogBase log = raftLog(openLog(logs));
         try (AutoCloseableLock held = log.writeLock()) {
             eviction(log).ifPresent(AwaitToRun::signal);
             await().atMost(Duration.ofSeconds(60)).until(() -> isAtLock("SegmentedRaftLog", "checkAndEvictCache"));
@@ -91,13 +160,17 @@ class RatisLogsCloseTest {
         return logs;
     }
 
-    private static RaftLogBase openLog(RatisLogs logs) throws Exception {
+    private static RatisLog openLog(RatisLogs logs) throws Exception {
         ReplicatedLog log = logs.open(GroupId.META, List.of(1), new CountingReplica());
         await().atMost(Duration.ofSeconds(60)).until(log::isLeaderReady);
         CompletableFuture<ReplicatedLog.Proposed> proposed = new CompletableFuture<>();
         log.propose(new ReplicatedLog.Proposal(new byte[8], Payloads.of(new byte[64]), true, proposed::complete));
         assertThat(proposed.get(60, TimeUnit.SECONDS)).isEqualTo(ReplicatedLog.Proposed.APPLIED);
-        return (RaftLogBase) field(log, "division", RaftServer.Division.class).getRaftLog();
+        return (RatisLog) log;
+    }
+
+    private static RaftLogBase raftLog(RatisLog log) {
+        return (RaftLogBase) log.division().getRaftLog();
     }
 
     private static Optional<AwaitToRun> eviction(RaftLogBase log) throws Exception {
