@@ -76,9 +76,12 @@ public final class NodeCheck implements AttentionCheck {
                 .subject("node-" + node.id())
                 .nodes(List.of(node.id()))
                 .sinceMillis(since);
+        String start = RecoveryAdvice.isStartFailure(node.reason())
+                ? "Fix the cause, then start the node."
+                : "Start the node.";
         return Optional.of(
                 status.isDown() && !RecoveryAdvice.NodeState.of(node).hasLostDisk()
-                        ? item.remedy("Start the node.", "node", "start", String.valueOf(node.id()))
+                        ? item.remedy(start, "node", "start", String.valueOf(node.id()))
                                 .build()
                         : item.remedy("Run the doctor for the next step.", "doctor")
                                 .build());

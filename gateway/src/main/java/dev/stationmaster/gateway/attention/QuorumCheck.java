@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.attention;
 
+import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
 import dev.stationmaster.gateway.contract.Rights;
@@ -37,7 +38,8 @@ public final class QuorumCheck implements AttentionCheck {
         }
         Map<String, Long> lost = outages.get().withoutQuorum();
         PartitionNames names = new PartitionNames(picture.all());
-        List<ClusterReply.Group> groups = picture.lastCluster().orElseThrow().groupList().stream()
+        ClusterReply cluster = picture.lastCluster().orElseThrow();
+        List<ClusterReply.Group> groups = cluster.groupList().stream()
                 .filter(group -> lost.containsKey(group.id()) && !group.hasQuorum() && names.isUsed(group.id()))
                 .toList();
         if (groups.isEmpty()) {
@@ -54,8 +56,26 @@ public final class QuorumCheck implements AttentionCheck {
         Item item = Item.builder(AttentionView.QUORUM_LOST, AttentionView.CRITICAL, text)
                 .count(groups.size())
                 .sinceMillis(since)
-                .remedy("Bring back the nodes that are down.", "doctor")
+                .remedy(remedy(cluster, groups), "doctor")
                 .build();
         return new Result(List.of(item), true);
+    }
+
+    /// Replicas also stop on nodes that are running, for example when their disk is full.
+    private static String remedy(ClusterReply cluster, List<ClusterReply.Group> groups) {
+        List<ClusterReply.Member> missing = groups.stream()
+                .flatMap(group -> group.memberList().stream())
+                .filter(member -> !member.isInSync())
+                .toList();
+        boolean isAnyDown = missing.stream().anyMatch(member -> !member.isUp());
+        boolean isAnyFull = cluster.nodeList().stream()
+                .filter(node -> node.health() != null && node.health().has(NodeHealth.Finding.DISK_FULL))
+                .anyMatch(node -> missing.stream().anyMatch(member -> member.node() == node.id()));
+        if (isAnyFull) {
+            return isAnyDown
+                    ? "Free space on the disks that are full, and bring back the nodes that are down."
+                    : "Free space on the disks that are full. The replicas then resume.";
+        }
+        return isAnyDown ? "Bring back the nodes that are down." : "Run the doctor for the next step.";
     }
 }

@@ -41,7 +41,7 @@ public record GroupStatus(
         }
         boolean isRead = switch (diagnosis.kind()) {
             case PAUSED, NO_MEMBER, NO_PULL -> false;
-            default -> true;
+            default -> !diagnosis.awaitsDeadLetters();
         };
         if (!state.isDraining() || !isRead) {
             boolean isBehind = state.isBacklog() && diagnosis.kind().needsSomebody();

@@ -7,6 +7,7 @@ import dev.stationmaster.engine.contract.KeyOrderStatus;
 import dev.stationmaster.engine.contract.KeyOrderStatus.BlockedKey;
 import dev.stationmaster.engine.contract.KeyOrderStatus.State;
 import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.contract.CatchUp;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.KeyBlock;
 import java.util.List;
@@ -32,6 +33,11 @@ class KeyDiagnosesTest {
     }
 
     private static Diagnosis diagnose(long lag, long ageMillis, double settledPerSecond, DeliveryStats delivery) {
+        GroupFigures group = group(lag, ageMillis, settledPerSecond, delivery);
+        return new Diagnoses(group, ConnectedMembers.of(List.of()), LagState.of(group, null, NOW), NOW).diagnose();
+    }
+
+    private static GroupFigures group(long lag, long ageMillis, double settledPerSecond, DeliveryStats delivery) {
         GroupStats.Consumer consumer = Json.mapper()
                 .convertValue(
                         Map.of(
@@ -46,9 +52,8 @@ class KeyDiagnosesTest {
                                 "delivery",
                                 delivery),
                         GroupStats.Consumer.class);
-        GroupFigures group = new GroupFigures(
+        return new GroupFigures(
                 "g", List.of(new GroupFigures.OnPartition(2, consumer, 0.0, settledPerSecond, settledPerSecond)));
-        return new Diagnoses(group, ConnectedMembers.of(List.of()), LagState.of(group, null, NOW), NOW).diagnose();
     }
 
     @Test
@@ -73,6 +78,17 @@ class KeyDiagnosesTest {
         assertThat(diagnosis.brokerCause()).isEqualTo(Diagnosis.DEAD_LETTER_BACKLOG);
         assertThat(diagnosis.keyBlock()).isNull();
         assertThat(diagnose(0, YOUNG, 0, paused).brokerCause()).isNull();
+    }
+
+    @Test
+    void aGroupThatWaitsForDeadLettersHasNoTimeToCatchUp() {
+        GroupFigures paused = group(2_000, YOUNG, 0, new DeliveryStats(Map.of(), null, false, false, false, true));
+        LagTrend stillFalling = new LagTrend(-26, 0.1, 2_000, false);
+
+        GroupStatus status = GroupStatus.of(paused, ConnectedMembers.of(List.of()), stillFalling, null, false, NOW);
+
+        assertThat(status.catchUp()).isEqualTo(CatchUp.NOT_AT_THIS_RATE);
+        assertThat(status.caughtUpInMillis()).isNull();
     }
 
     @Test

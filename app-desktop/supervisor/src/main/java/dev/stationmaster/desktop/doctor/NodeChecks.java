@@ -131,8 +131,14 @@ final class NodeChecks {
     static Finding replicas(List<NodeFacts> nodes, List<ClusterView.Group> groups) {
         Optional<NodeFacts> absent =
                 nodes.stream().filter(node -> !node.responds()).min(Comparator.comparing(NodeFacts::isSilent));
+        Optional<Finding> worst = worstReplica(nodes);
         if (absent.isPresent() && nodes.size() > 1) {
-            return absent(absent.get(), nodes, groups);
+            Finding ofAbsent = absent(absent.get(), nodes, groups);
+            return worst.filter(finding -> finding.status().compareTo(ofAbsent.status()) < 0)
+                    .orElse(ofAbsent);
+        }
+        if (worst.isPresent()) {
+            return worst.get();
         }
         int count = 0;
         List<String> divergedCopies = new ArrayList<>();
@@ -142,9 +148,6 @@ final class NodeChecks {
                 return Check.REPLICAS.unknown("Node " + node.id() + " did not report its replicas.");
             }
             for (NodeHealth.Replica replica : health.replicas()) {
-                if (!replica.state().equals(NodeHealth.Replica.IN_SYNC)) {
-                    return outOfSync(node, replica, nodes);
-                }
                 if (replica.divergedCopies() != null) {
                     replica.divergedCopies().forEach(path -> divergedCopies.add(path + " on node " + node.id()));
                 }
@@ -158,6 +161,25 @@ final class NodeChecks {
                     Remedy.manual("Move or delete the files once you no longer need them.", List.of()));
         }
         return Check.REPLICAS.ok(count + " of " + count + " in sync.");
+    }
+
+    /// Of the replicas that are not in sync on responding nodes, with the number of the others.
+    private static Optional<Finding> worstReplica(List<NodeFacts> nodes) {
+        List<Finding> findings = nodes.stream()
+                .filter(NodeFacts::responds)
+                .flatMap(node -> Stream.ofNullable(node.health())
+                        .flatMap(health -> health.replicas().stream())
+                        .filter(replica -> !replica.state().equals(NodeHealth.Replica.IN_SYNC))
+                        .map(replica -> outOfSync(node, replica, nodes)))
+                .sorted(Comparator.comparing(Finding::status))
+                .toList();
+        int more = findings.size() - 1;
+        String others = more == 0
+                ? ""
+                : " " + more + (more == 1 ? " other replica is" : " other replicas are") + " not in sync.";
+        return findings.stream()
+                .findFirst()
+                .map(worst -> new Finding(worst.check(), worst.status(), worst.text() + others, worst.remedy()));
     }
 
     private static Finding absent(NodeFacts node, List<NodeFacts> nodes, List<ClusterView.Group> groups) {

@@ -160,6 +160,20 @@ class ChecksTest {
     }
 
     @Test
+    void aStoppedReplicaIsNotHiddenByALesserProblem() {
+        NodeFacts behind = running(1, replica(NodeHealth.Replica.BEHIND, 5));
+        NodeFacts stopped = running(2, replica(NodeHealth.Replica.STOPPED, 0));
+
+        for (NodeFacts third : List.of(running(3, IN_SYNC), node(3, "stopped", "", null))) {
+            Finding finding = NodeChecks.replicas(List.of(behind, stopped, third), List.of());
+
+            assertThat(finding.status()).isEqualTo(Finding.Status.FAILED);
+            assertThat(finding.text())
+                    .isEqualTo("The replica of Raft group r3-1 on node 2 has stopped. 1 other replica is not in sync.");
+        }
+    }
+
+    @Test
     void replicasAreOkOnlyIfAllReportInSync() {
         NodeFacts first = running(1, IN_SYNC);
         NodeFacts down = node(3, "stopped", "", null);

@@ -6,6 +6,7 @@ import dev.stationmaster.engine.contract.DataLoss;
 import dev.stationmaster.engine.contract.ExchangeRequests;
 import dev.stationmaster.engine.contract.IncidentEvidence;
 import dev.stationmaster.engine.contract.MemberEvidence;
+import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.contract.PublisherEvidence;
 import dev.stationmaster.engine.contract.RejectionsReply;
 import dev.stationmaster.engine.contract.StationsReply;
@@ -77,7 +78,9 @@ final class ScriptedCluster {
     final List<ClusterReply.NodeDatabaseFault> databaseFaults = new ArrayList<>();
     MetadataStatus database = new MetadataStatus.Ready(1);
     Diagnosis billing = Diagnosis.of(Diagnosis.Kind.KEEPS_UP);
+    final List<NodeHealth.Finding> nodeProblems = new ArrayList<>();
     String thirdNode = "healthy";
+    String reason = "its disk is full";
     boolean hasQuorum = true;
     boolean keepsDeadLetters = true;
     long storedLetters;
@@ -153,7 +156,7 @@ final class ScriptedCluster {
     List<ClusterView.Node> nodes() {
         return Stream.of(1, 2, 3)
                 .map(id -> convert(
-                        Map.of("id", id, "state", id == 3 ? thirdNode : "healthy", "reason", "its disk is full"),
+                        Map.of("id", id, "state", id == 3 ? thirdNode : "healthy", "reason", reason),
                         ClusterView.Node.class))
                 .toList();
     }
@@ -174,10 +177,16 @@ final class ScriptedCluster {
                         "up",
                         true,
                         "health",
-                        Map.of("problems", List.of(), "replicas", id == 2 ? List.of(replica) : List.of())))
+                        Map.of("problems", nodeProblems, "replicas", id == 2 ? List.of(replica) : List.of())))
                 .toList();
         List<Map<String, Object>> replicaStates = Stream.of(1, 2, 3)
-                .map(id -> Map.<String, Object>of("node", id, "inSync", hasQuorum || id == 1))
+                .map(id -> Map.<String, Object>of(
+                        "node",
+                        id,
+                        "inSync",
+                        hasQuorum || id == 1,
+                        "state",
+                        !hasQuorum && id == 3 && thirdNode.equals("killed") ? "down" : "follower"))
                 .toList();
         Optional<ClusterReply> cluster = Optional.of(convert(
                 Map.of(
