@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
 import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.StandstillGuard;
 import dev.stationmaster.testing.WithCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,7 +75,9 @@ class IncidentsTest {
         }
     }
 
+    /// All scenes together can take longer than one test may, and [#play] has its own deadline.
     private static void look() {
+        StandstillGuard.moved("reading the problems");
         SEEN.addAll(cluster.api
                 .send(AttentionEndpoints.LIST.call().query(AttentionEndpoints.LIMIT, 100))
                 .items());
