@@ -63,14 +63,13 @@ public final class QuorumCheck implements AttentionCheck {
 
     /// Replicas also stop on nodes that are running, for example when their disk is full.
     private static String remedy(ClusterReply cluster, List<ClusterReply.Group> groups) {
-        List<ClusterReply.Member> missing = groups.stream()
-                .flatMap(group -> group.memberList().stream())
-                .filter(member -> !member.isInSync())
+        List<ClusterReply.Node> missing = cluster.nodeList().stream()
+                .filter(node -> groups.stream()
+                        .anyMatch(group -> group.count(member -> member.node() == node.id() && !member.isInSync()) > 0))
                 .toList();
-        boolean isAnyDown = missing.stream().anyMatch(member -> !member.isUp());
-        boolean isAnyFull = cluster.nodeList().stream()
-                .filter(node -> node.health() != null && node.health().has(NodeHealth.Finding.DISK_FULL))
-                .anyMatch(node -> missing.stream().anyMatch(member -> member.node() == node.id()));
+        boolean isAnyDown = missing.stream().anyMatch(node -> !node.up());
+        boolean isAnyFull = missing.stream()
+                .anyMatch(node -> node.health() != null && node.health().has(NodeHealth.Finding.DISK_FULL));
         if (isAnyFull) {
             return isAnyDown
                     ? "Free space on the disks that are full, and bring back the nodes that are down."

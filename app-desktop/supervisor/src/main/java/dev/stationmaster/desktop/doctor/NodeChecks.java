@@ -135,6 +135,7 @@ final class NodeChecks {
         if (absent.isPresent() && nodes.size() > 1) {
             Finding ofAbsent = absent(absent.get(), nodes, groups);
             return worst.filter(finding -> finding.status().compareTo(ofAbsent.status()) < 0)
+                    .map(finding -> Check.REPLICAS.failed(finding.text() + " " + ofAbsent.text(), finding.remedy()))
                     .orElse(ofAbsent);
         }
         if (worst.isPresent()) {

@@ -169,7 +169,9 @@ class ChecksTest {
 
             assertThat(finding.status()).isEqualTo(Finding.Status.FAILED);
             assertThat(finding.text())
-                    .isEqualTo("The replica of Raft group r3-1 on node 2 has stopped. 1 other replica is not in sync.");
+                    .startsWith(
+                            "The replica of Raft group r3-1 on node 2 has stopped. 1 other replica is not in sync.");
+            assertThat(finding.text().contains("on node 3")).isEqualTo(!third.responds());
         }
     }
 

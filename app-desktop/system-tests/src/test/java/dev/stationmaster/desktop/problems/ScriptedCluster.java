@@ -175,7 +175,7 @@ final class ScriptedCluster {
                         "id",
                         id,
                         "up",
-                        true,
+                        hasQuorum || id != 3 || !thirdNode.equals("killed"),
                         "health",
                         Map.of("problems", nodeProblems, "replicas", id == 2 ? List.of(replica) : List.of())))
                 .toList();
@@ -186,7 +186,7 @@ final class ScriptedCluster {
                         "inSync",
                         hasQuorum || id == 1,
                         "state",
-                        !hasQuorum && id == 3 && thirdNode.equals("killed") ? "down" : "follower"))
+                        !hasQuorum && id == 3 ? "down" : "follower"))
                 .toList();
         Optional<ClusterReply> cluster = Optional.of(convert(
                 Map.of(
