@@ -76,6 +76,15 @@ public final class NodeCheck implements AttentionCheck {
                 .subject("node-" + node.id())
                 .nodes(List.of(node.id()))
                 .sinceMillis(since);
+        if (status == NodeStatus.RESTARTING
+                && !RecoveryAdvice.NodeState.of(node).hasLostDisk()) {
+            return Optional.of(item.remedy(
+                            "The supervisor starts it automatically. If it exits again, its log has the cause.",
+                            "logs",
+                            "--process",
+                            "node-" + node.id())
+                    .build());
+        }
         String start = RecoveryAdvice.isStartFailure(node.reason())
                 ? "Fix the cause, then start the node."
                 : "Start the node.";

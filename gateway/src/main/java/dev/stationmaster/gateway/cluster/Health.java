@@ -143,6 +143,7 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
         private String remedy(List<Integer> missing) {
             List<Integer> startable = missing.stream()
                     .filter(advice.nodes(RecoveryAdvice.Step.START)::contains)
+                    .filter(id -> NodeStatus.of(node(id).state()) != NodeStatus.RESTARTING)
                     .toList();
             boolean refuses = startable.stream().anyMatch(id -> RecoveryAdvice.isStartFailure(node(id).reason()));
             String start = (refuses ? " Fix the cause, then start " : " Start ") + list(startable, " or ") + ".";

@@ -194,6 +194,14 @@ class HealthTest {
                         + " node 3.");
     }
 
+    @Test
+    void aNodeThatIsRestartingNeedsNoStart() {
+        List<ClusterView.Node> nodes = List.of(node(1, "healthy"), node(2, "restarting"), node(3, "stopped"));
+        List<ClusterReply.Group> groups = List.of(group("r3-1", 0, Set.of(2, 3), 1, 2, 3));
+
+        assertThat(Health.of(nodes, groups, stations, true).sentence()).endsWith("Start node 3.");
+    }
+
     private static String lostDisk(int node) {
         return "node-" + node + " failed to start: Data directory d has disk ID (none), but the cluster recorded 7 for"
                 + " this node. If the recorded disk is lost, run `stationmaster node replace " + node + "`";

@@ -21,4 +21,8 @@ public record Finding(Check check, Status status, String text, Remedy remedy) {
     public boolean isProblem() {
         return status == Status.FAILED || status == Status.WARNING;
     }
+
+    Finding withRemedy(Remedy other) {
+        return new Finding(check, status, text, other);
+    }
 }

@@ -131,7 +131,7 @@ public final class LocalDoctor {
         }
         List<ClusterView.Group> groups = view.map(ClusterView::groups).orElse(List.of());
         try {
-            return switch (check) {
+            Finding finding = switch (check) {
                 case PORTS -> status.map(this::portsOfRunningCluster).orElseGet(this::portsOfNextStart);
                 case DISK -> disk();
                 case MEMORY -> memory();
@@ -145,6 +145,7 @@ public final class LocalDoctor {
                 case REPLICAS -> status.isPresent() ? NodeChecks.replicas(nodes(), groups) : check.unknown(NOT_RUNNING);
                 case PROBLEMS -> status.isPresent() ? ProblemsCheck.of(problems.get()) : check.unknown(NOT_RUNNING);
             };
+            return finding.isProblem() && isDiskExhausted() ? ExhaustedDisk.advise(finding) : finding;
         } catch (IOException | RuntimeException failure) {
             return check.unknown(sentence("Failed to run the check: " + failure.getMessage()));
         }
@@ -217,17 +218,28 @@ public final class LocalDoctor {
     }
 
     private Finding disk() {
+        Finding volumes = MachineChecks.disk(volumes());
+        if (volumes.isProblem() && status.isEmpty() && supervisorProblem.isEmpty()) {
+            return volumes.withRemedy(Remedy.manual("Free space on the volume.", List.of()));
+        }
+        if (volumes.status() == Finding.Status.FAILED) {
+            return isDiskExhausted() ? volumes.withRemedy(ExhaustedDisk.FREE_SPACE) : volumes;
+        }
+        return NodeChecks.diskFull(nodes()).orElse(volumes);
+    }
+
+    private boolean isDiskExhausted() {
+        return volumes().stream().anyMatch(ExhaustedDisk::isExhausted);
+    }
+
+    private List<MachineChecks.Volume> volumes() {
         Path existing = Stream.iterate(data.root(), Objects::nonNull, Path::getParent)
                 .filter(Files::exists)
                 .findFirst()
                 .orElse(data.root());
-        Finding volumes = MachineChecks.disk(
-                Stream.concat(Stream.of(existing, inspection.postgres()), inspection.nodeDirectories().stream())
-                        .map(MachineChecks.Volume::of)
-                        .toList());
-        return volumes.status() == Finding.Status.FAILED
-                ? volumes
-                : NodeChecks.diskFull(nodes()).orElse(volumes);
+        return Stream.concat(Stream.of(existing, inspection.postgres()), inspection.nodeDirectories().stream())
+                .map(MachineChecks.Volume::of)
+                .toList();
     }
 
     private Finding memory() {

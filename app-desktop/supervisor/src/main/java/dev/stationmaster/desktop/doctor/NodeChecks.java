@@ -249,8 +249,14 @@ final class NodeChecks {
                 .findFirst()
                 .map(node -> Check.DISK.failed(
                         "The disk of node " + node.id() + " is full, so it rejects new messages.",
-                        MachineChecks.FREE_SPACE))
+                        hasStoppedReplica(node) ? ExhaustedDisk.FREE_SPACE : MachineChecks.FREE_SPACE))
                 .or(() -> atDiskLimit(nodes));
+    }
+
+    private static boolean hasStoppedReplica(NodeFacts node) {
+        return Stream.ofNullable(node.health())
+                .flatMap(health -> health.replicas().stream())
+                .anyMatch(replica -> replica.state().equals(NodeHealth.Replica.STOPPED));
     }
 
     private static Optional<Finding> atDiskLimit(List<NodeFacts> nodes) {

@@ -67,6 +67,6 @@ public final class RemoteDoctor {
     private static Finding withoutFix(Finding finding) {
         Remedy remedy = finding.remedy();
         String text = remedy.commands().isEmpty() ? remedy.text() : remedy.text() + " On the cluster's machine:";
-        return new Finding(finding.check(), finding.status(), finding.text(), Remedy.manual(text, remedy.commands()));
+        return finding.withRemedy(Remedy.manual(text, remedy.commands()));
     }
 }

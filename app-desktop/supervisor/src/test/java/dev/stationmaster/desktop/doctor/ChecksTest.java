@@ -57,6 +57,18 @@ class ChecksTest {
     }
 
     @Test
+    void aPurgeIsAdvisedOnlyWhileTheReplicasRun() {
+        List<NodeHealth.Finding> full =
+                List.of(new NodeHealth.Finding(NodeHealth.Finding.DISK_FULL, "its disk is full"));
+
+        assertThat(Stream.of(IN_SYNC, replica(NodeHealth.Replica.STOPPED, 1))
+                        .map(replica -> node(1, "degraded", "", new NodeHealth(full, List.of(replica))))
+                        .map(node -> NodeChecks.diskFull(List.of(node)).orElseThrow())
+                        .map(finding -> finding.remedy().text().contains("station purge")))
+                .containsExactly(true, false);
+    }
+
+    @Test
     void aNodeThatReportsAClockProblemIsNamed() {
         NodeHealth wrong = new NodeHealth(
                 List.of(new NodeHealth.Finding(NodeHealth.Finding.CLOCK, "its clock is 1h0m0s behind")), List.of());

@@ -113,13 +113,7 @@ class DoctorTest {
 
     @Test
     void troublesOfARunningClusterAreNamedAndRemedied() throws Exception {
-        Files.createDirectories(data);
-        mounted = Product.run(
-                                TIMEOUT,
-                                List.of("mount", "-t", "tmpfs", "-o", "size=768m,mode=755", "tmpfs", data.toString()))
-                        .exit()
-                == 0;
-        assumeTrue(mounted, "needs the permission to mount a tmpfs");
+        mountSmallVolume();
         assertThat(shell("stationmaster up --detach --nodes 3 --ports auto --data '" + data + "'")
                         .exit())
                 .isZero();
@@ -140,6 +134,50 @@ class DoctorTest {
         leftoverProcesses();
     }
 
+    @Test
+    void onAnExhaustedDiskFreeingSpaceComesFirst() throws Exception {
+        mountSmallVolume();
+        assertSucceeds("stationmaster up --detach --ports auto --data '" + data + "'");
+        long gateway = pid("/gateway/pid");
+        freeze(gateway);
+        assertThat(commands(expect("gateway", "failed", "not responding"))).contains(" down ");
+
+        Path filler = fillLeaving(8 << 20);
+        JsonNode disk = expect("disk", "failed", "full");
+        assertThat(disk.get("remedy").asString()).contains("a purge may fail");
+        assertThat(commands(disk)).isEmpty();
+        JsonNode silent = expect("gateway", "failed");
+        assertThat(silent.get("remedy").asString()).startsWith("The disk is full");
+        assertThat(commands(silent)).doesNotContain(" down ");
+
+        ProcessCluster.signal("CONT", List.of(gateway));
+        run("down");
+        Files.delete(filler);
+        fillLeaving(8 << 20);
+        assertThat(expect("disk", "failed").get("remedy").asString()).isEqualTo("Free space on the volume.");
+        assertThat(expect("nodes", "warning").get("remedy").asString()).startsWith("The disk is full");
+    }
+
+    private void mountSmallVolume() throws IOException {
+        Files.createDirectories(data);
+        mounted = Product.run(
+                                TIMEOUT,
+                                List.of("mount", "-t", "tmpfs", "-o", "size=768m,mode=755", "tmpfs", data.toString()))
+                        .exit()
+                == 0;
+        assumeTrue(mounted, "needs the permission to mount a tmpfs");
+    }
+
+    /// Returns the file that takes the space.
+    private Path fillLeaving(long freeBytes) {
+        Path filler = data.resolve("filler");
+        String bytes = Long.toString(data.toFile().getUsableSpace() - freeBytes);
+        assertThat(Product.run(TIMEOUT, List.of("fallocate", "-l", bytes, filler.toString()))
+                        .exit())
+                .isZero();
+        return filler;
+    }
+
     /// The other remedy for a missing database. Stations remain, and the nodes replace their copy of the users.
     private void lostDatabase() throws IOException {
         String lost = run("user", "add", "before").json().get("password").asString();
@@ -157,11 +195,7 @@ class DoctorTest {
     }
 
     private void fullDisk() throws IOException {
-        Path filler = data.resolve("filler");
-        String bytes = Long.toString(data.toFile().getUsableSpace() - (28 << 20));
-        assertThat(Product.run(TIMEOUT, List.of("fallocate", "-l", bytes, filler.toString()))
-                        .exit())
-                .isZero();
+        Path filler = fillLeaving(28 << 20);
         JsonNode disk = expect("disk", "failed", "full");
         await().atMost(TIMEOUT).until(() -> publish() != 0);
         remedy(disk, "");

@@ -34,6 +34,14 @@ class OutageRemediesTest {
         assertThat(remedy(AttentionView.NODE_DOWN)).isEqualTo("Fix the cause, then start the node.");
     }
 
+    @Test
+    void aNodeThatIsRestartingNeedsNoStart() {
+        cluster.thirdNode = "restarting";
+        cluster.reason = "node-3 failed to start: the volume has 0 bytes free";
+
+        assertThat(remedy(AttentionView.NODE_DOWN)).startsWith("The supervisor starts it automatically.");
+    }
+
     private String remedy(String kind) {
         return cluster.checks().stream()
                 .filter(check -> check.kinds().contains(kind))

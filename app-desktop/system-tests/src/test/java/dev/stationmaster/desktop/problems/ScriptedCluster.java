@@ -36,6 +36,7 @@ import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.JobRequest;
+import dev.stationmaster.gateway.contract.NodeStatus;
 import dev.stationmaster.gateway.watch.ActiveClients;
 import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.gateway.watch.DestroyedGroup;
@@ -163,7 +164,7 @@ final class ScriptedCluster {
 
     private Outages outages() {
         return new Outages(
-                Map.of(1, 0L, 2, 0L, 3, thirdNode.equals("killed") ? NOW : 0L),
+                Map.of(1, 0L, 2, 0L, 3, NodeStatus.of(thirdNode).isDown() ? NOW : 0L),
                 thirdNode.equals("degraded") ? Map.of(3, NOW) : Map.of(),
                 hasQuorum ? Map.of() : Map.of("r3-1", NOW));
     }
