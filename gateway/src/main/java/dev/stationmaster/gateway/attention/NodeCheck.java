@@ -78,12 +78,8 @@ public final class NodeCheck implements AttentionCheck {
                 .sinceMillis(since);
         if (status == NodeStatus.RESTARTING
                 && !RecoveryAdvice.NodeState.of(node).hasLostDisk()) {
-            return Optional.of(item.remedy(
-                            "The supervisor starts it automatically. If it exits again, its log has the cause.",
-                            "logs",
-                            "--process",
-                            "node-" + node.id())
-                    .build());
+            String wait = "The supervisor starts it automatically. If it keeps exiting, run the doctor.";
+            return Optional.of(item.remedy(wait, "doctor").build());
         }
         String start = RecoveryAdvice.isStartFailure(node.reason())
                 ? "Fix the cause, then start the node."

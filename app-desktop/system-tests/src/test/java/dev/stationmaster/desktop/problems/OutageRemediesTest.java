@@ -39,7 +39,9 @@ class OutageRemediesTest {
         cluster.thirdNode = "restarting";
         cluster.reason = "node-3 failed to start: the volume has 0 bytes free";
 
-        assertThat(remedy(AttentionView.NODE_DOWN)).startsWith("The supervisor starts it automatically.");
+        assertThat(remedy(AttentionView.NODE_DOWN))
+                .startsWith("The supervisor starts it automatically.")
+                .doesNotContain("log");
     }
 
     private String remedy(String kind) {
