@@ -15,8 +15,16 @@ import { PARTS, partsOf } from "./parts.mjs";
  */
 
 const RESULTS_PATH = ".ci/long-results.txt";
-/** These only record results and test the runner. */
-const BOOKKEEPING = [".ci/runner/results.mjs", ".ci/runner/runner.test.mjs"];
+/**
+ * Paths that only the named parts use. The first two only record results and test the runner.
+ * @type {[string, string[]][]}
+ */
+const PARTS_BY_PATH = [
+  [".ci/runner/results.mjs", ["static"]],
+  [".ci/runner/runner.test.mjs", ["static"]],
+  ["app-desktop/system-tests/src/test/suites/jnats/", ["static", "java-client"]],
+  ["app-desktop/system-tests/src/test/suites/go/", ["static", "go-client"]],
+];
 const HEADER = "# The last result of each part of the long run, written by ./verify. A + marks inputs with uncommitted changes.";
 const LINE = /^(\S+) +(passed|FAILED) +(\S+) +(\S+) +([\d.]+) min$/;
 
@@ -64,12 +72,13 @@ function isCurrent(commit, part) {
 }
 
 /**
- * A test class affects only the parts that run it or a class that names it. A part's commands may use any file.
+ * A test class affects only the parts that run it or a class that names it. A part's commands may use any test class.
  * @param {string} file one of the part's inputs @param {Part} part
  */
 export function affects(file, part) {
+  const onlyUsers = PARTS_BY_PATH.find(([path]) => file.startsWith(path))?.[1];
+  if (onlyUsers) return onlyUsers.includes(part.name);
   if (part.commands) return true;
-  if (BOOKKEEPING.includes(file)) return false;
   if (!/\/src\/test\/java\/.*Test\.java$/.test(file)) return true;
   const sources = readModules().flatMap(readTestSources);
   const changed = sources.find(({ name }) => name === classOfFile(file));

@@ -190,10 +190,18 @@ test("a changed test class makes only its own parts due, and those with commands
   const affected = (/** @type {string} */ file) => ["node", "upgrades", "static"].filter((name) => affects(file, partNamed(name)));
   const boot = "java/dev/stationmaster/engine/boot";
   assert.deepEqual(affected(`broker-engine/node/src/test/${boot}/ReadinessTest.java`), ["node", "static"]);
-  assert.deepEqual(affected(".ci/runner/results.mjs"), ["static"]);
   for (const file of [`src/main/${boot}/Node.java`, `src/test/${boot}/BareBroker.java`, `src/test/${boot}/DeletedTest.java`]) {
     assert.deepEqual(affected(`broker-engine/node/${file}`), ["node", "upgrades", "static"]);
   }
+});
+
+test("a client's test suite makes only its own part due, and the record of results none, besides the static checks", () => {
+  const affected = (/** @type {string} */ file) => PARTS.filter((part) => affects(file, part)).map(({ name }) => name);
+  const suites = "app-desktop/system-tests/src/test/suites";
+  assert.deepEqual(affected(".ci/runner/results.mjs"), ["static"]);
+  assert.deepEqual(affected(`${suites}/jnats/known.txt`), ["static", "java-client"]);
+  assert.deepEqual(affected(`${suites}/go/known.txt`), ["static", "go-client"]);
+  assert.equal(affected(`${suites}/harness/NatsServer.java`).length, PARTS.length);
 });
 
 test("a free lane forks a running job, until one of that job's processes has ended", { timeout: 120_000 }, async (context) => {
