@@ -24,6 +24,7 @@ const PARTS_BY_PATH = [
   [".ci/runner/runner.test.mjs", ["static"]],
   ["app-desktop/system-tests/src/test/suites/jnats/", ["static", "java-client"]],
   ["app-desktop/system-tests/src/test/suites/go/", ["static", "go-client"]],
+  ["app-desktop/system-tests/src/test/npm/accounting/", ["static", "accounting", "replay"]],
 ];
 const HEADER = "# The last result of each part of the long run, written by ./verify. A + marks inputs with uncommitted changes.";
 const LINE = /^(\S+) +(passed|FAILED) +(\S+) +(\S+) +([\d.]+) min$/;

@@ -195,12 +195,13 @@ test("a changed test class makes only its own parts due, and those with commands
   }
 });
 
-test("a client's test suite makes only its own part due, and the record of results none, besides the static checks", () => {
+test("test scripts make only the parts that use them due, and the static checks", () => {
   const affected = (/** @type {string} */ file) => PARTS.filter((part) => affects(file, part)).map(({ name }) => name);
   const suites = "app-desktop/system-tests/src/test/suites";
   assert.deepEqual(affected(".ci/runner/results.mjs"), ["static"]);
   assert.deepEqual(affected(`${suites}/jnats/known.txt`), ["static", "java-client"]);
   assert.deepEqual(affected(`${suites}/go/known.txt`), ["static", "go-client"]);
+  assert.deepEqual(affected("app-desktop/system-tests/src/test/npm/accounting/cluster.mjs"), ["static", "accounting", "replay"]);
   assert.equal(affected(`${suites}/harness/NatsServer.java`).length, PARTS.length);
 });
 

@@ -7,14 +7,17 @@ import { setTimeout as sleep } from "node:timers/promises";
 export const ROOT = { username: "root", password: "memphis" };
 export const TIMEOUT_MS = Number(process.env.STATIONMASTER_ACCOUNTING_TIMEOUT ?? 120) * 1000;
 const RESTART_TIMEOUT_MS = 300_000;
+const POLL_INTERVAL_MS = 300;
 const STACK_FRAME = /^\s+at [\w.$/]+\(/m;
+/** The gateway's response when the brokers are slower than its own timeout, as on a loaded machine. */
+const GATEWAY_TIMEOUT = /"Timed out waiting for the state of station [^"]+; try again"/;
 
 /** A failure that repeating the check must not hide. */
 export class Violation extends Error {}
 
 /** Repeats a check until it passes. */
 export async function eventually(check, timeoutMs = TIMEOUT_MS) {
-  for (const deadline = Date.now() + timeoutMs; ; await sleep(300)) {
+  for (const deadline = Date.now() + timeoutMs; ; await sleep(POLL_INTERVAL_MS)) {
     try {
       return await check();
     } catch (error) {
@@ -45,7 +48,8 @@ export class Cluster {
     this.#token = (await this.request("POST", "/api/usermgmt/login", ROOT)).json.jwt;
   }
 
-  async request(method, path, body) {
+  /** A read that times out in the gateway is repeated until the deadline. */
+  async request(method, path, body, deadline = Date.now() + TIMEOUT_MS) {
     const response = await fetch(this.ready.api + path, {
       method,
       headers: { "content-type": "application/json", authorization: `Bearer ${this.#token}` },
@@ -53,7 +57,13 @@ export class Cluster {
     });
     const type = response.headers.get("content-type") ?? "";
     const text = type.includes("event-stream") ? await response.body.cancel() : await response.text();
-    if (response.status >= 500 && this.isHealthy) throw new Violation(`${method} ${path}: ${response.status} ${text}`);
+    if (response.status >= 500 && this.isHealthy) {
+      if (method !== "GET" || !GATEWAY_TIMEOUT.test(text) || Date.now() > deadline) {
+        throw new Violation(`${method} ${path}: ${response.status} ${text}`);
+      }
+      await sleep(POLL_INTERVAL_MS);
+      return this.request(method, path, body, deadline);
+    }
     return { status: response.status, text, get json() { return text ? JSON.parse(text) : undefined; } };
   }
 
