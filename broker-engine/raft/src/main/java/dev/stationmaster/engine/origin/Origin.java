@@ -15,6 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
@@ -23,6 +24,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// This node as a sender of commands to one group (architecture.md#origins): gathers commands into numbered
 /// batches, sends them in
@@ -95,6 +97,8 @@ public final class Origin {
 
     /// The pump is woken when [#gatheredBytes] reaches this. Below it, the response to a batch in flight wakes it.
     private long bytesRequired = 1;
+
+    private volatile boolean isClosed;
 
     // Confined to the pump.
     private final ArrayDeque<Sealed> sealed = new ArrayDeque<>();
@@ -343,15 +347,7 @@ public final class Origin {
         List<Sealed> refused = new ArrayList<>(sealed);
         sealed.clear();
         synchronized (lock) {
-            full.add(open);
-            open = new BatchBuilder();
-            while (!full.isEmpty()) {
-                BatchBuilder builder = full.poll();
-                if (!builder.isEmpty()) {
-                    refused.add(take(builder, 0));
-                }
-            }
-            gatheredBytes = 0;
+            takeGathered(refused);
         }
         if (!refused.isEmpty()) {
             // Numbers were used up for batches that the group never sees. With none refused the session goes on: a
@@ -520,29 +516,37 @@ public final class Origin {
         notBeforeTicks = now;
     }
 
-    /// This node stops: nobody will answer any more.
-    void close() {
+    /// Whether nothing is sent any more. From any thread.
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    /// Fails the commands that wait. A later command wakes the pump, which must call this again.
+    void close(String reason) {
+        isClosed = true;
         isSequential = false;
-        synchronized (lock) {
-            uploads.releaseAll();
-        }
-        refuseOversized();
-        synchronized (lock) {
-            full.add(open);
-            open = new BatchBuilder();
-        }
         List<Sealed> left = new ArrayList<>(sealed);
         sealed.clear();
         synchronized (lock) {
-            while (!full.isEmpty()) {
-                BatchBuilder builder = full.poll();
-                if (!builder.isEmpty()) {
-                    left.add(take(builder, 0));
-                }
-            }
-            gatheredBytes = 0;
+            uploads.releaseAll();
+            takeGathered(left);
+            bytesRequired = 1;
         }
-        left.forEach(one -> answerAll(one, new Outcome.Unknown(one.everSent, "this node is shutting down")));
+        refuseOversized();
+        left.forEach(one -> answerAll(one, new Outcome.Unknown(one.everSent, reason)));
+    }
+
+    /// Moves the commands that are in no batch yet to `target`. Requires the lock.
+    private void takeGathered(List<Sealed> target) {
+        full.add(open);
+        open = new BatchBuilder();
+        while (!full.isEmpty()) {
+            BatchBuilder builder = full.poll();
+            if (!builder.isEmpty()) {
+                target.add(take(builder, 0));
+            }
+        }
+        gatheredBytes = 0;
     }
 
     private void markUnsent() {
@@ -586,7 +590,11 @@ public final class Origin {
                     handler.onOutcome(outcome);
                 }
             } catch (RuntimeException e) {
-                LOG.error("[group {}] A result handler failed", group, e);
+                // The caller's executor stops with the node.
+                boolean isExpected = isClosed && e instanceof RejectedExecutionException;
+                LOG.atLevel(isExpected ? Level.DEBUG : Level.ERROR)
+                        .setCause(e)
+                        .log("[group {}] A result handler failed", group);
             }
         }
     }

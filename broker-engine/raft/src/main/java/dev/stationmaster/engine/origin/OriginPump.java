@@ -5,7 +5,9 @@ import dev.stationmaster.engine.worker.IdleDetector;
 import dev.stationmaster.engine.worker.Worker;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -18,6 +20,14 @@ public final class OriginPump {
     private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long IDLE_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration STOP_MAX = Duration.ofSeconds(1);
+    private static final String NODE_STOPPED = "this node is shutting down";
+    private static final String GROUP_REMOVED = "the Raft group was removed";
+
+    /// Replaces the thread after [#stop]. The delay paces a handler that retries at once.
+    private static final Executor AFTER_STOP = CompletableFuture.delayedExecutor(
+            PERIOD_NANOS,
+            TimeUnit.NANOSECONDS,
+            task -> Thread.ofVirtual().name("origins").start(task));
 
     private final Ticker ticker;
     private final IdleDetector idle;
@@ -29,6 +39,7 @@ public final class OriginPump {
 
     private volatile List<Origin> origins = List.of();
     private volatile Runnable everyTurn = () -> {};
+    private volatile boolean isStopped;
 
     /// When the next turn is due though nobody wakes the pump. Confined to it.
     private long nextTurn;
@@ -60,7 +71,7 @@ public final class OriginPump {
     public void replaceOrigins(List<Origin> served) {
         List<Origin> before = origins;
         origins = List.copyOf(served);
-        execute(_ -> before.stream().filter(origin -> !served.contains(origin)).forEach(Origin::close));
+        execute(_ -> before.stream().filter(origin -> !served.contains(origin)).forEach(this::close));
     }
 
     /// Nanoseconds until the next turn is due, 0 when it is due now. Confined to the pump.
@@ -75,14 +86,20 @@ public final class OriginPump {
 
     public void wake() {
         if (!wanted.get() && wanted.compareAndSet(false, true)) {
-            worker.wake();
+            if (isStopped) {
+                AFTER_STOP.execute(this::failWaiting);
+            } else {
+                worker.wake();
+            }
         }
     }
 
     /// As [#wake], but sends the origin's command on the calling thread if that needs no turn. Never blocks. An idle
     /// node takes a turn first, to check its disk and clock.
     public void sendOrWake(Origin origin) {
-        if (idle.isIdle() || wanted.get() || turnLock.isHeldByCurrentThread() || !trySendNow(origin)) {
+        if (origin.isClosed()) {
+            execute(_ -> close(origin));
+        } else if (idle.isIdle() || wanted.get() || turnLock.isHeldByCurrentThread() || !trySendNow(origin)) {
             wake();
         }
     }
@@ -107,18 +124,30 @@ public final class OriginPump {
         wake();
     }
 
-    /// Answers what still waits.
+    /// Ends the thread. Commands that wait, and all later ones, fail; tasks still run.
     public void stop() {
+        isStopped = true;
         worker.close();
         if (worker.awaitEnd(STOP_MAX)) {
-            turnLock.lock();
-            try {
-                drain(ticker.nanos());
-                origins.forEach(Origin::close);
-            } finally {
-                turnLock.unlock();
-            }
+            failWaiting();
+        } else {
+            AFTER_STOP.execute(this::failWaiting);
         }
+    }
+
+    private void failWaiting() {
+        turnLock.lock();
+        try {
+            wanted.set(false);
+            drain(ticker.nanos());
+            origins.forEach(this::close);
+        } finally {
+            turnLock.unlock();
+        }
+    }
+
+    private void close(Origin origin) {
+        origin.close(isStopped ? NODE_STOPPED : GROUP_REMOVED);
     }
 
     public Worker worker() {

@@ -204,7 +204,7 @@ class OriginUploadTest {
         publish(OTHER_STREAM, 8 * MEBIBYTE);
         run(Duration.ofSeconds(1));
 
-        origin.close();
+        origin.close("this node is shutting down");
 
         assertThat(publishes).allMatch(publish -> publish.outcome instanceof Outcome.Unknown);
     }
