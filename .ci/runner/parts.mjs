@@ -122,6 +122,18 @@ export const PARTS = [
   },
 ];
 
+/**
+ * Paths that only the named parts use. The first two only record results and test the runner.
+ * @type {[string, string[]][]}
+ */
+export const PARTS_BY_PATH = [
+  [".ci/runner/results.mjs", ["static"]],
+  [".ci/runner/runner.test.mjs", ["static"]],
+  ["app-desktop/system-tests/src/test/suites/jnats/", ["static", "java-client"]],
+  ["app-desktop/system-tests/src/test/suites/go/", ["static", "go-client"]],
+  ["app-desktop/system-tests/src/test/npm/accounting/", ["static", "accounting", "replay"]],
+];
+
 /** The parts that name a class, or else that of its module. @param {import("./checkout.mjs").TestClass} test */
 export function partsOf(test) {
   const naming = PARTS.filter(({ classes }) => classes?.some((name) => hasName(test, name)));

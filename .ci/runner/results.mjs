@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { classesNaming, classOfFile, declaresTests, git, HOME, readModules, readTestSources } from "./checkout.mjs";
-import { PARTS, partsOf } from "./parts.mjs";
+import { PARTS, PARTS_BY_PATH, partsOf } from "./parts.mjs";
 
 /**
  * @typedef {import("./parts.mjs").Part} Part
@@ -15,17 +15,6 @@ import { PARTS, partsOf } from "./parts.mjs";
  */
 
 const RESULTS_PATH = ".ci/long-results.txt";
-/**
- * Paths that only the named parts use. The first two only record results and test the runner.
- * @type {[string, string[]][]}
- */
-const PARTS_BY_PATH = [
-  [".ci/runner/results.mjs", ["static"]],
-  [".ci/runner/runner.test.mjs", ["static"]],
-  ["app-desktop/system-tests/src/test/suites/jnats/", ["static", "java-client"]],
-  ["app-desktop/system-tests/src/test/suites/go/", ["static", "go-client"]],
-  ["app-desktop/system-tests/src/test/npm/accounting/", ["static", "accounting", "replay"]],
-];
 const HEADER = "# The last result of each part of the long run, written by ./verify. A + marks inputs with uncommitted changes.";
 const LINE = /^(\S+) +(passed|FAILED) +(\S+) +(\S+) +([\d.]+) min$/;
 

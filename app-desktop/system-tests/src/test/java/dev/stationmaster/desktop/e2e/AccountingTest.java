@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// A seed chooses the clients, policies and steps for a station with two groups, or for an AMQP queue. After each step,
 /// the ledger, the message list, the dead letters, the traces, a search and the comparison of groups must agree with
 /// the model. Every `GET` route of the management API is then called; a 5xx or a logged stack trace fails, except
-/// during a fault. At the end, each backlog must be delivered, and the station's deletion must report what is left.
+/// during a fault. A read that times out in the gateway is repeated for up to two minutes. At the end, each backlog
+/// must be delivered, and the station's deletion must report what is left.
 ///
 /// Stations have one partition, and TTLs are either awaited or never reached. The steps wait until leaderships are
 /// balanced, because a transfer can lose an unconfirmed ack. In the long run, each `RevertedFix` must be found within
