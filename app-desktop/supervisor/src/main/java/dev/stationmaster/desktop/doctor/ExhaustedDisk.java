@@ -18,6 +18,9 @@ final class ExhaustedDisk {
     private static final List<List<String>> STOPPING_COMMANDS =
             List.of(List.of("down"), List.of("restart"), List.of("node", "stop"), List.of("node", "kill"));
     private static final String FREE_SPACE_FIRST = "The disk is full, so free space first.";
+    private static final Remedy FREE_SPACE_INSTEAD = Remedy.manual(
+            FREE_SPACE_FIRST + " Until then, a process that you stop may be unable to start. Then check again.",
+            List.of(List.of("doctor")));
 
     private ExhaustedDisk() {}
 
@@ -28,15 +31,19 @@ final class ExhaustedDisk {
     /// Puts freeing space before the remedy of a problem, and in place of a remedy that stops a process.
     static Finding advise(Finding problem) {
         Remedy remedy = problem.remedy();
-        if (remedy.commands().stream().anyMatch(ExhaustedDisk::stopsAProcess)) {
-            return problem.withRemedy(Remedy.manual(
-                    FREE_SPACE_FIRST + " Until then, a process that you stop may be unable to start. Then check again.",
-                    List.of(List.of("doctor"))));
-        }
-        return CHECKS_OF_PROCESSES.contains(problem.check())
+        return CHECKS_OF_PROCESSES.contains(problem.check()) && !stopsAProcess(remedy)
                 ? problem.withRemedy(
                         new Remedy(FREE_SPACE_FIRST + " " + remedy.text(), remedy.commands(), remedy.automatic()))
-                : problem;
+                : withoutStop(problem);
+    }
+
+    /// Puts freeing space in place of a remedy that stops a process.
+    static Finding withoutStop(Finding finding) {
+        return stopsAProcess(finding.remedy()) ? finding.withRemedy(FREE_SPACE_INSTEAD) : finding;
+    }
+
+    private static boolean stopsAProcess(Remedy remedy) {
+        return remedy.commands().stream().anyMatch(ExhaustedDisk::stopsAProcess);
     }
 
     private static boolean stopsAProcess(List<String> command) {

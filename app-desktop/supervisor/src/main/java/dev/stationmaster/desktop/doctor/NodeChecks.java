@@ -243,10 +243,14 @@ final class NodeChecks {
         return String.format(Locale.ROOT, "%,d log %s", count, count == 1 ? "entry" : "entries");
     }
 
-    static Optional<Finding> diskFull(List<NodeFacts> nodes) {
+    static Optional<NodeFacts> firstWithFullDisk(List<NodeFacts> nodes) {
         return nodes.stream()
                 .filter(node -> node.problem(NodeHealth.Finding.DISK_FULL).isPresent())
-                .findFirst()
+                .findFirst();
+    }
+
+    static Optional<Finding> diskFull(List<NodeFacts> nodes) {
+        return firstWithFullDisk(nodes)
                 .map(node -> Check.DISK.failed(
                         "The disk of node " + node.id() + " is full, so it rejects new messages.",
                         hasStoppedReplica(node) ? ExhaustedDisk.FREE_SPACE : MachineChecks.FREE_SPACE))

@@ -16,13 +16,17 @@ public final class RemoteDoctor {
 
     /// @param problems empty if the gateway did not list them
     public static List<Finding> findings(ClusterView view, Optional<AttentionView> problems) {
+        List<NodeFacts> nodes = NodeFacts.of(view);
+        // A node does not report whether its full disk is exhausted.
+        boolean hasFullDisk = NodeChecks.firstWithFullDisk(nodes).isPresent();
         return Stream.of(Check.values())
-                .map(check -> withoutFix(run(check, view, problems)))
+                .map(check -> run(check, view, nodes, problems))
+                .map(finding -> hasFullDisk ? ExhaustedDisk.withoutStop(finding) : finding)
+                .map(RemoteDoctor::withoutFix)
                 .toList();
     }
 
-    private static Finding run(Check check, ClusterView view, Optional<AttentionView> problems) {
-        List<NodeFacts> nodes = NodeFacts.of(view);
+    private static Finding run(Check check, ClusterView view, List<NodeFacts> nodes, Optional<AttentionView> problems) {
         return switch (check) {
             case PORTS, PERMISSIONS, PROCESSES, VERSION ->
                 check.unknown("Can be checked only on the cluster's machine.");
