@@ -236,6 +236,11 @@ final class NameCalls {
         if (!RequestBody.isEmpty(request.payload())) {
             throw new ApiRefusal(JetStreamErrors.EXPECTED_AN_EMPTY_REQUEST_PAYLOAD);
         }
+        // "Not found" would end the client's cleanup, and the stream would appear afterwards.
+        if (directory.isBeingCreated(subject.stream()) && directory.stream(subject.stream()) == null) {
+            throw new ApiRefusal(JetStreamErrors.JETSTREAM_SYSTEM_TEMPORARILY_UNAVAILABLE.about(
+                    "stream " + subject.stream() + " is being created, try again in a moment"));
+        }
         StreamRef stream = find(subject);
         if (!from.internal()) {
             StreamRules.refuseReserved(stream.name());

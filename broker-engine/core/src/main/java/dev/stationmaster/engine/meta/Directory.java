@@ -14,6 +14,11 @@ public interface Directory {
     @Nullable
     StreamRef stream(long id);
 
+    /// Whether the creation of a stream has begun and will be completed, even if its request has timed out.
+    default boolean isBeingCreated(String stream) {
+        return false;
+    }
+
     /// The stream that captures this subject, or null.
     @Nullable
     StreamRef streamFor(String subject);

@@ -55,6 +55,9 @@ public final class MetaDirectory implements Directory {
     /// What is shown now, by id. Written by the meta group's loop.
     private final Map<Long, MetaState.Owner> shown = new ConcurrentHashMap<>();
 
+    /// The names of the streams that are being created, by ID. Written by the meta group's loop.
+    private final Map<Long, String> creating = new ConcurrentHashMap<>();
+
     /// Calls `listener` each time that the users have changed, on the meta group's loop: it must not block.
     public void onUsersChanged(Runnable listener) {
         onUsers = listener;
@@ -76,6 +79,11 @@ public final class MetaDirectory implements Directory {
             }
             if (before != null) {
                 hide(before, now);
+            }
+            if (owner != null && owner.phase() == MetaState.Phase.CREATING && !owner.isStation()) {
+                creating.put(id, owner.name());
+            } else {
+                creating.remove(id);
             }
         });
         schemas = attached;
@@ -102,6 +110,7 @@ public final class MetaDirectory implements Directory {
             return;
         }
         snapshotsInstalled = snapshots;
+        creating.clear();
         Map<Long, MetaState.Owner> restored = new HashMap<>();
         state.owners().forEach(owner -> restored.put(owner.id(), owner));
         for (MetaState.Owner before : owners()) {
@@ -115,6 +124,11 @@ public final class MetaDirectory implements Directory {
         }
         users = state.users();
         onUsers.run();
+    }
+
+    @Override
+    public boolean isBeingCreated(String stream) {
+        return creating.containsValue(stream);
     }
 
     /// The moves in progress, ascending by stream ID.

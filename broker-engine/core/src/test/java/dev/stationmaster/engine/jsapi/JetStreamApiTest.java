@@ -34,6 +34,16 @@ class JetStreamApiTest {
     }
 
     @Test
+    void theDeletionOfAStreamThatIsBeingCreatedMustBeRepeated() {
+        world.beingCreated.add("S");
+
+        JsonNode error = api("STREAM.DELETE.S", "").get("error");
+
+        assertThat(error.get("code").asInt()).isEqualTo(503);
+        assertThat(error.get("description").asString()).contains("stream S is being created");
+    }
+
+    @Test
     void createsAStreamWithDefaultsAndTellsAllOfIt() {
         JsonNode answer = api("STREAM.CREATE.S", "{\"name\":\"S\",\"subjects\":[\"s.>\"]}");
         assertThat(answer.get("type").asString()).isEqualTo("io.nats.jetstream.api.v1.stream_create_response");

@@ -30,6 +30,20 @@ class MetaDirectoryTest {
     }
 
     @Test
+    void aStreamIsBeingCreatedUntilItIsReadyDeletedOrMissingFromASnapshot() {
+        List<String> names = List.of("ready", "deleted", "lost");
+        names.forEach(name -> create(name, name));
+        assertThat(names).allMatch(directory::isBeingCreated);
+
+        apply(new MetaCommand.Ready(1));
+        apply(new MetaCommand.Delete("deleted", false));
+        assertThat(names).filteredOn(directory::isBeingCreated).containsExactly("lost");
+
+        directory.onRestored(new MetaState(), 1);
+        assertThat(names).noneMatch(directory::isBeingCreated);
+    }
+
+    @Test
     void hidesWhatASnapshotLacksButNotWhatAReplayWillBringBack() {
         create("orders", "orders.>");
         apply(new MetaCommand.Ready(1));

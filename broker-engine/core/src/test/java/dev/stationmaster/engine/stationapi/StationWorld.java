@@ -75,6 +75,7 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
     final List<String> rejections = new CopyOnWriteArrayList<>();
     public final MemoryStores stores = new MemoryStores();
     public final TreeMap<String, StreamRef> streams = new TreeMap<>();
+    public final List<String> beingCreated = new CopyOnWriteArrayList<>();
     public final TreeMap<String, StationRef> stations = new TreeMap<>();
     /// Streams that are no stations, told like ones.
     public final TreeMap<String, StationRef> plainStreams = new TreeMap<>();
@@ -226,6 +227,11 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
     @Override
     public int leader(GroupId target) {
         return 1;
+    }
+
+    @Override
+    public boolean isBeingCreated(String stream) {
+        return beingCreated.contains(stream);
     }
 
     @Override
