@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 /// The clients that share a name, with what they consume and publish.
 ///
 /// @param vertex null if it is not on the map, as when all its connections are refused
-public record Service(String name, @Nullable Vertex vertex, List<Link> inputs, List<Link> outputs) {
+/// @param isMapComplete false if the map may lack some of its instances
+public record Service(
+        String name, @Nullable Vertex vertex, List<Link> inputs, List<Link> outputs, boolean isMapComplete) {
 
     /// A flow from or to the service.
     ///
@@ -29,7 +31,7 @@ public record Service(String name, @Nullable Vertex vertex, List<Link> inputs, L
     }
 
     static Service offMap(String name) {
-        return new Service(name, null, List.of(), List.of());
+        return new Service(name, null, List.of(), List.of(), false);
     }
 
     /// What [ServiceDirectory#find] finds it by. Clients without a name all have the same label.

@@ -63,7 +63,7 @@ public final class ServiceDirectory {
         String name = Service.idOf(vertex.label()).equals(vertex.id())
                 ? vertex.label()
                 : InstanceNames.serviceOf(vertex.label());
-        Service service = new Service(name, vertex, inputs, outputs);
+        Service service = new Service(name, vertex, inputs, outputs, gaps.isEmpty());
         byId.put(vertex.id(), service);
         inputs.stream()
                 .map(input -> input.peer().name())
@@ -100,7 +100,8 @@ public final class ServiceDirectory {
                 found.name(),
                 found.vertex(),
                 Stream.concat(found.inputs().stream(), unseen).toList(),
-                found.outputs());
+                found.outputs(),
+                found.isMapComplete());
     }
 
     private static Link input(Vertex station, Service service, GroupsView.Row group) {

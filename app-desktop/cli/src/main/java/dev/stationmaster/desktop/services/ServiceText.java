@@ -26,7 +26,7 @@ public final class ServiceText {
             return t("services.problems", AttentionText.title(problems.getFirst()), problems.size() - 1);
         }
         if (vertex != null && vertex.goneSinceMillis() != 0) {
-            return t("services.gone", Figures.time(vertex.goneSinceMillis()));
+            return lastSeen(entry.service(), vertex);
         }
         return t(isChecked ? "services.fine" : "services.unchecked");
     }
@@ -38,7 +38,7 @@ public final class ServiceText {
             return "";
         }
         if (vertex.goneSinceMillis() != 0 && report.instances().isEmpty()) {
-            return t("services.gone", Figures.time(vertex.goneSinceMillis()));
+            return lastSeen(report.service(), vertex);
         }
         return t(
                 "service.facts",
@@ -46,9 +46,16 @@ public final class ServiceText {
                 report.hasAllInstances() ? report.instances().size() : vertex.instances());
     }
 
+    private static String lastSeen(Service service, Vertex vertex) {
+        String time = Figures.time(vertex.goneSinceMillis());
+        return service.isMapComplete() ? t("services.gone", time) : t("services.unseen", time);
+    }
+
     public static String instances(Service service) {
         Vertex vertex = service.vertex();
-        return vertex == null ? Figures.UNKNOWN : Figures.count(vertex.instances());
+        return vertex == null || (vertex.instances() == 0 && !service.isMapComplete())
+                ? Figures.UNKNOWN
+                : Figures.count(vertex.instances());
     }
 
     /// `""` for a service that only publishes.

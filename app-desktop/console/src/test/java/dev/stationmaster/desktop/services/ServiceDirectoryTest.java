@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.preview.PreviewAttention.listOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.preview.PreviewAttention;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.preview.PreviewMap;
@@ -35,6 +36,25 @@ class ServiceDirectoryTest {
                         tuple("ledger", List.of("expiring-backlog")),
                         tuple("checkout", List.of("schema-rejections")),
                         tuple("billing", List.of("stuck-group", "dead-letters")));
+    }
+
+    @Test
+    void anUnseenServiceIsNotConnectedOnlyIfTheMapIsComplete() {
+        ServiceDirectory.Entry gone = unseenService(List.of());
+        ServiceDirectory.Entry unknown = unseenService(List.of("The clients of node 3 are missing."));
+
+        assertThat(ServiceText.verdict(gone, true)).startsWith("Not connected, last seen");
+        assertThat(ServiceText.instances(gone.service())).isEqualTo("0");
+        assertThat(ServiceText.verdict(unknown, true)).startsWith("Unknown, last seen");
+        assertThat(ServiceText.instances(unknown.service())).isEqualTo(Figures.UNKNOWN);
+    }
+
+    private static ServiceDirectory.Entry unseenService(List<String> gaps) {
+        SystemMapView.Vertex vertex = new SystemMapView.Vertex(
+                "service:a", SystemMapView.SERVICE, "a", "a", "", List.of("mqtt"), 0, 0L, 1_000, List.of());
+        return new ServiceDirectory(new SystemMapView(List.of(vertex), List.of(), gaps), List.of())
+                .list(listOf())
+                .getFirst();
     }
 
     @Test
