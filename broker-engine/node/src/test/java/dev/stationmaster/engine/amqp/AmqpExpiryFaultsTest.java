@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.Delivery;
 import dev.stationmaster.engine.boot.InProcessCluster;
 import dev.stationmaster.engine.boot.ProtocolProcesses;
 import dev.stationmaster.testing.LongRunOnly;
@@ -17,12 +18,13 @@ import io.nats.client.Options;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -137,14 +139,23 @@ class AmqpExpiryFaultsTest {
             long count = channel.messageCount(QUEUES.getLast());
             // A slow run publishes more than the 65,535 messages that a consumer may leave unacknowledged.
             Clients.Inbox inbox = Clients.consume(channel, QUEUES.getLast(), true);
-            List<String> arrived = new ArrayList<>();
+            // A leader transfer can repeat deliveries, so the stored messages are compared with the distinct ones.
+            Set<String> arrived = new HashSet<>();
             while (arrived.size() < count) {
-                arrived.add(inbox.nextText());
+                Delivery next = inbox.deliveries.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+                if (next == null) {
+                    break;
+                }
+                arrived.add(Clients.text(next.getBody()));
             }
-            Set<String> missing = new HashSet<>(confirmed);
-            arrived.forEach(missing::remove);
-            assertThat(missing).as("confirmed but not in the target").isEmpty();
-            assertThat(arrived).doesNotHaveDuplicates();
+            Set<String> missing = new TreeSet<>(confirmed);
+            missing.removeAll(arrived);
+            assertThat(missing)
+                    .as("confirmed but not among the %d of %d stored messages that arrived", arrived.size(), count)
+                    .isEmpty();
+            assertThat((long) arrived.size())
+                    .as("distinct messages in the target")
+                    .isEqualTo(count);
             System.out.printf("%d leader kills: %,d confirmed, %,d arrived%n", KILLS, confirmed.size(), count);
         }
     }
