@@ -5,8 +5,10 @@ import dev.stationmaster.engine.worker.IdleDetector;
 import dev.stationmaster.engine.worker.Worker;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,6 +35,9 @@ public final class OriginPump {
     private final IdleDetector idle;
     private final Worker worker = Worker.of("origins", this::rest, this::turn);
     private final ConcurrentLinkedQueue<LongConsumer> inbox = new ConcurrentLinkedQueue<>();
+    /// Iterated as a snapshot, so a command that a handler proposes meanwhile waits for the next turn.
+    private final Set<Origin> closedWithCommands = new CopyOnWriteArraySet<>();
+
     private final AtomicBoolean wanted = new AtomicBoolean();
     /// Guards the origins' state that is confined to the pump. Held during each turn, and by [#sendOrWake].
     private final ReentrantLock turnLock = new ReentrantLock();
@@ -98,7 +103,11 @@ public final class OriginPump {
     /// node takes a turn first, to check its disk and clock.
     public void sendOrWake(Origin origin) {
         if (origin.isClosed()) {
-            execute(_ -> close(origin));
+            closedWithCommands.add(origin);
+            // A handler's retry waits for the next periodic turn, or it would keep the thread busy.
+            if (isStopped || !turnLock.isHeldByCurrentThread()) {
+                wake();
+            }
         } else if (idle.isIdle() || wanted.get() || turnLock.isHeldByCurrentThread() || !trySendNow(origin)) {
             wake();
         }
@@ -181,6 +190,10 @@ public final class OriginPump {
         for (LongConsumer task = inbox.poll(); task != null; task = inbox.poll()) {
             LongConsumer next = task;
             worker.guard(() -> next.accept(now));
+        }
+        for (Origin origin : closedWithCommands) {
+            closedWithCommands.remove(origin);
+            worker.guard(() -> close(origin));
         }
     }
 }

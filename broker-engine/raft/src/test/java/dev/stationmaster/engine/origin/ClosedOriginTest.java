@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.origin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.Outcome;
@@ -8,7 +9,9 @@ import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.time.WallClock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /// no outcome comes from a timeout.
 class ClosedOriginTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int RETRIES = 6;
     private static final Outcome STOPPED = new Outcome.Unknown(false, "this node is shutting down");
     private static final PartitionCommand APPEND = new PartitionCommand.Append(1, "s", new byte[0], new byte[1]);
 
@@ -109,6 +113,45 @@ class ClosedOriginTest {
         Outcome removed = new Outcome.Unknown(false, "the Raft group was removed");
         assertThat(before).isCompletedWithValue(removed);
         assertThat(after).isCompletedWithValue(removed);
+    }
+
+    @Test
+    void immediateRetriesForARemovedGroupRunOncePerPeriodicTurn() {
+        pump.attach(List.of(origin), () -> {});
+        pump.replaceOrigins(List.of());
+        pump.step();
+        Queue<Long> outcomes = new ConcurrentLinkedQueue<>();
+        retryUntil(RETRIES, outcomes);
+
+        pump.step();
+        assertThat(outcomes).hasSize(1);
+        assertThat(pump.nanosToNextStep()).isPositive();
+        pump.step();
+        assertThat(outcomes).hasSize(2);
+    }
+
+    @Test
+    void immediateRetriesAfterAStopAreDelayed() {
+        pump.start(List.of(origin), () -> {});
+        pump.stop();
+        Queue<Long> outcomes = new ConcurrentLinkedQueue<>();
+
+        retryUntil(RETRIES, outcomes);
+
+        await().atMost(TIMEOUT).until(() -> outcomes.size() == RETRIES);
+        List<Long> times = List.copyOf(outcomes);
+        // Two delays of 100 ms at the least: one run of the pump may fail a command and its first retry.
+        assertThat(Duration.ofNanos(times.getLast() - times.getFirst())).isGreaterThanOrEqualTo(Duration.ofMillis(200));
+    }
+
+    /// Proposes again from the handler, and records the time of each outcome.
+    private void retryUntil(int count, Queue<Long> outcomes) {
+        origin.propose(APPEND, true, _ -> {
+            outcomes.add(System.nanoTime());
+            if (outcomes.size() < count) {
+                retryUntil(count, outcomes);
+            }
+        });
     }
 
     private CompletableFuture<Outcome> propose() {
