@@ -293,7 +293,7 @@ class ClusterSwitchTest {
         Node screen = driver.find("screen-settings");
         driver.run(() -> driver.scheme.set(ColorScheme.DARK));
         assertThat(driver.find("screen-settings")).isSameAs(screen);
-        assertThat(((Labeled) screen.lookup(".card-title")).getTextFill())
+        assertThat(((Labeled) Camera.find(screen, ".card-title")).getTextFill())
                 .isEqualTo(Palette.of(Tone.DARK).get("muted"));
         driver.tabTo("tone-system");
         driver.press(KeyCode.RIGHT);

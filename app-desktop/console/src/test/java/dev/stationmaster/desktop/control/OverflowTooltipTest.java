@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.control;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.desktop.shots.Camera;
+import dev.stationmaster.desktop.shots.FxThreadExtension;
 import dev.stationmaster.testing.IntegrationTest;
 import java.time.Duration;
 import java.util.List;
@@ -15,10 +16,9 @@ import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(FxThreadExtension.class)
 @IntegrationTest
 class OverflowTooltipTest {
     private static final String NAME = "Resend to invoice-generation-service-production";

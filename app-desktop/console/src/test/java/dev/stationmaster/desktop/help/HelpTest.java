@@ -101,27 +101,27 @@ class HelpTest {
                     .findFirst()
                     .orElseThrow()
                     .fire());
-            assertThat(((Label) view.lookup("#help-title")).getText()).isEqualTo("Security");
+            assertThat(((Label) Camera.find(view, "#help-title")).getText()).isEqualTo("Security");
             assertThat(Camera.onFx(() -> headingAtTop(view))).isEqualTo("tls");
 
-            console.act(((ButtonBase) view.lookup("#help-back"))::fire);
+            console.act(((ButtonBase) Camera.find(view, "#help-back"))::fire);
             assertThat(Camera.onFx(() -> headingAtTop(view))).isEqualTo("settings");
 
-            TextField find = (TextField) view.lookup("#help-find");
+            TextField find = (TextField) Camera.find(view, "#help-find");
             console.act(() -> {
                 find.setText("TRAY");
                 find.fireEvent(new ActionEvent());
             });
-            assertThat(((Label) view.lookup("#help-matches")).getText()).startsWith("2 of ");
-            assertThat(MarkdownRenderer.plainText((TextFlow) view.lookup(".help-match")))
+            assertThat(((Label) Camera.find(view, "#help-matches")).getText()).startsWith("2 of ");
+            assertThat(MarkdownRenderer.plainText((TextFlow) Camera.find(view, ".help-match")))
                     .contains("tray");
 
             console.act(() -> {
                 find.setText("PROXIES and browsers");
                 find.fireEvent(new ActionEvent());
             });
-            assertThat(((Label) view.lookup("#help-title")).getText()).isEqualTo("Security");
-            assertThat(view.lookup(".help-match").getUserData()).isEqualTo("browsers-and-proxies");
+            assertThat(((Label) Camera.find(view, "#help-title")).getText()).isEqualTo("Security");
+            assertThat(Camera.find(view, ".help-match").getUserData()).isEqualTo("browsers-and-proxies");
 
             console.act(() -> console.desk().navigator().go(new Place.Users()));
             keyboard.runCommand("help");

@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.MachineCheck;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.PreviewAttention;
+import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.testing.TestRun;
@@ -465,7 +466,7 @@ class ConsoleWindowTest extends WindowTest {
     }
 
     @Test
-    void aReleaseThatWasInstalledIsOfferedUntilTheClusterIsRestarted(FxRobot robot) {
+    void aReleaseThatWasInstalledIsOfferedUntilTheClusterIsRestarted(FxRobot robot) throws Exception {
         go(robot, new Place.Cluster());
         seen(robot, "#upgrade-strip");
         var strip = robot.lookup("#upgrade-strip").query();
@@ -476,7 +477,7 @@ class ConsoleWindowTest extends WindowTest {
             robot.interact(rooms.shell()::tick);
             return strip.isVisible();
         });
-        assertThat(((Label) strip.lookup(".label")).getText()).contains("Restart the cluster to use 0.2.0");
+        assertThat(((Label) Camera.find(strip, ".label")).getText()).contains("Restart the cluster to use 0.2.0");
         robot.interact(() -> robot.lookup("#act-cluster-restart").queryButton().fire());
         seen(robot, "#dialog-act");
         robot.interact(() -> robot.lookup("#dialog-act").queryButton().fire());

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.stationmaster.desktop.control.CanvasText;
 import dev.stationmaster.desktop.control.LineChart;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.shots.Camera;
 import java.awt.image.BufferedImage;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ class HistoryCardTest extends WindowTest {
 
     /// One visit for all checks: opening the window costs more than any of them.
     @Test
-    void theLagChartsCanBeReadExploredAndExported(FxRobot robot, @TempDir Path directory) throws IOException {
+    void theLagChartsCanBeReadExploredAndExported(FxRobot robot, @TempDir Path directory) throws Exception {
         go(robot, new Place.Group("orders", "billing"));
         filled(robot, "#group-partitions");
         List<LineChart> charts = List.copyOf(robot.lookup(".line-chart").queryAllAs(LineChart.class));
@@ -51,7 +51,7 @@ class HistoryCardTest extends WindowTest {
                 .contains("Age of the oldest message")
                 .anyMatch(text -> text.matches("\\d\\d:\\d\\d"));
 
-        Label readout = (Label) lag.lookup(".chart-readout");
+        Label readout = (Label) Camera.find(lag, ".chart-readout");
         robot.interact(() -> {
             press(lag, KeyCode.PAGE_UP);
             assertThat(readout.getText()).contains("lag: ", "unacknowledged: ", "oldest: ", "had no leader");

@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.link.LocalCluster.Plan;
 import dev.stationmaster.desktop.link.LocalCluster.Running;
 import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.preview.PreviewCluster;
+import dev.stationmaster.desktop.shots.FxThreadExtension;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
@@ -33,11 +34,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 
 /// The window before it is connected to a cluster.
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(FxThreadExtension.class)
 @IntegrationTest
 class StartupWindowTest {
     @TempDir

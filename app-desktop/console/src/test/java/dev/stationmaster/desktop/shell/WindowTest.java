@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.preview.PreviewCluster;
 import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.desktop.shots.FxThreadExtension;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
@@ -24,10 +25,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 
 /// The console's window on a cluster of invented figures, for tests that use it as people do.
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(FxThreadExtension.class)
 @IntegrationTest
 public abstract class WindowTest {
     private static final int TAB_STOPS_MAX = 100;

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javafx.application.Platform;
 import javafx.embed.swing.SwingFXUtils;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.image.WritableImage;
 import javafx.scene.layout.Region;
@@ -48,6 +49,11 @@ public final class Camera {
             }
         });
         return await(done);
+    }
+
+    /// The first match below `root`, or null. Searches on the FX thread, where no layout pass can change the graph.
+    public static Node find(Node root, String selector) throws InterruptedException, TimeoutException {
+        return onFx(() -> root.lookup(selector));
     }
 
     /// Lets the scene lay itself out and draw for some beats of a tenth of a second.

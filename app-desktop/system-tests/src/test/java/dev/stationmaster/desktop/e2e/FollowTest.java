@@ -19,6 +19,7 @@ import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.shell.Session;
 import dev.stationmaster.desktop.shots.Camera;
+import dev.stationmaster.desktop.shots.FxThreadExtension;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
@@ -140,7 +141,7 @@ class FollowTest {
     @Test
     void theConsoleLeadsFromOneSearchToTheMessage(@TempDir Path folder) throws Exception {
         FxToolkit.registerPrimaryStage();
-        FxRobot robot = new FxRobot();
+        FxRobot robot = new FxThreadExtension();
         try (FxTaskRunner runner = new FxTaskRunner()) {
             Camera window = Camera.onFx(() -> openConsole(runner, folder));
             try {

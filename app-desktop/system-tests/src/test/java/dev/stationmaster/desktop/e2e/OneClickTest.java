@@ -17,6 +17,7 @@ import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.shell.Session;
+import dev.stationmaster.desktop.shots.FxThreadExtension;
 import dev.stationmaster.desktop.snippets.Snippets;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
@@ -62,12 +63,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 import tools.jackson.databind.json.JsonMapper;
 
 /// From an empty folder to the first message on the screen: two times Enter, a real cluster, no other input.
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(FxThreadExtension.class)
 @NeedsPosix
 @StartsProcesses
 class OneClickTest {

@@ -13,6 +13,7 @@ import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.shell.Session;
+import dev.stationmaster.desktop.shots.FxThreadExtension;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
@@ -36,11 +37,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 
 /// Replays with the mouse, in a window on a running cluster.
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(FxThreadExtension.class)
 @NeedsPosix
 @StartsProcesses
 class ReplayConsoleTest {

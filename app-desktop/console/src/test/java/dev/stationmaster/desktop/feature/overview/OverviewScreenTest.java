@@ -108,7 +108,7 @@ class OverviewScreenTest {
     void boxesLinesAndDeadLettersOpen() throws Exception {
         assertThat(click(button("shop.orders ·"))).isEqualTo(new Place.Station("shop.orders"));
         go(Place.Overview.ALL);
-        assertThat(click((Button) button("shop.orders ·").lookup(".system-dead")))
+        assertThat(click((Button) Camera.find(button("shop.orders ·"), ".system-dead")))
                 .isEqualTo(new Place.DeadLetters("shop.orders"));
         go(Place.Overview.ALL);
         assertThat(click(button("shop.shipments → warehouse")))

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
-import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -35,9 +34,7 @@ class SchemasScreenTest extends WindowTest {
     void activationShowsWhatEachStationWouldRejectAndCanBeUndone(FxRobot robot) {
         go(robot, new Place.Schemas("order"));
         seen(robot, "#schema-version-3");
-        assertThat(robot.from(robot.lookup("#schema-differences").<Node>query())
-                        .lookup(".mono-medium")
-                        .queryAllAs(Label.class))
+        assertThat(robot.lookup("#schema-differences .mono-medium").queryAllAs(Label.class))
                 .extracting(Label::getText)
                 .containsExactlyInAnyOrder("region", "trace");
         assertChangesAreShownInFull(robot);

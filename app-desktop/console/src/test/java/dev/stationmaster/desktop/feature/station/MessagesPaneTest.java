@@ -93,8 +93,8 @@ class MessagesPaneTest {
     @Test
     void whatIsTypedIsCheckedExplainedAndSearched() throws Exception {
         TableView<?> table = Camera.onFx(this::open);
-        Label wrong = (Label) table.getScene().lookup("#messages-where-wrong");
-        TextField where = (TextField) table.getScene().lookup("#messages-where");
+        Label wrong = (Label) Camera.find(table.getScene().getRoot(), "#messages-where-wrong");
+        TextField where = (TextField) Camera.find(table.getScene().getRoot(), "#messages-where");
         select(table, 0);
         type(where, "amount > ");
         assertThat(wrong.isVisible()).isTrue();
@@ -102,8 +102,8 @@ class MessagesPaneTest {
 
         type(where, "head and amount > 100");
         assertThat(wrong.isVisible()).isFalse();
-        Node why = table.getScene().lookup("#inspect-why");
-        assertThat(why.lookupAll(".label").stream().map(one -> ((Label) one).getText()))
+        Node why = Camera.find(table.getScene().getRoot(), "#inspect-why");
+        assertThat(Camera.onFx(() -> why.lookupAll(".label")).stream().map(one -> ((Label) one).getText()))
                 .contains("\"head\"", "amount > 100", "missing");
 
         assertThat(link.searched).isEmpty();
@@ -112,7 +112,7 @@ class MessagesPaneTest {
             return true;
         });
         assertThat(link.searched).containsOnly("\"head\" and amount > 100");
-        Label progress = (Label) table.getScene().lookup("#search-progress");
+        Label progress = (Label) Camera.find(table.getScene().getRoot(), "#search-progress");
         assertThat(progress.getText()).isEqualTo("all 2 searched, 2 found");
     }
 
@@ -125,7 +125,7 @@ class MessagesPaneTest {
         MessagesModel burst = new MessagesModel("orders", () -> busy, new DirectTaskRunner(), busy.clock());
         busy.store(5_000);
         TableView<?> table = Camera.onFx(() -> open(burst));
-        Label follow = (Label) table.getScene().lookup("#messages-follow");
+        Label follow = (Label) Camera.find(table.getScene().getRoot(), "#messages-follow");
         AtomicInteger changes = new AtomicInteger();
         table.getItems().addListener((ListChangeListener<Object>) change -> changes.incrementAndGet());
         busy.handedOver();
@@ -158,7 +158,7 @@ class MessagesPaneTest {
     @Test
     void theOrderIsExplained() throws Exception {
         TableView<?> table = Camera.onFx(this::open);
-        Label order = (Label) table.getScene().lookup("#messages-order");
+        Label order = (Label) Camera.find(table.getScene().getRoot(), "#messages-order");
         assertThat(order.getText()).isEqualTo("sorted by time stored");
         assertThat(order.getTooltip().getText()).contains("within a partition only");
     }
@@ -173,8 +173,8 @@ class MessagesPaneTest {
     @Test
     void xMarksRowsAndWhatIsMarkedIsDeletedOnceThatIsConfirmed() throws Exception {
         TableView<?> table = Camera.onFx(this::open);
-        Button export = (Button) table.getScene().lookup("#act-messages-export");
-        Button delete = (Button) table.getScene().lookup("#act-messages-delete");
+        Button export = (Button) Camera.find(table.getScene().getRoot(), "#act-messages-export");
+        Button delete = (Button) Camera.find(table.getScene().getRoot(), "#act-messages-delete");
         assertThat(export.getText()).isEqualTo("Export…");
         assertThat(delete.isVisible()).isFalse();
         clickOnMark(table);
@@ -196,10 +196,10 @@ class MessagesPaneTest {
             return true;
         });
         Node dialog = dialogs.node();
-        assertThat(table.getScene().getFocusOwner()).isEqualTo(dialog.lookup("#dialog-cancel"));
-        Button act = (Button) dialog.lookup("#dialog-act");
+        assertThat(table.getScene().getFocusOwner()).isEqualTo(Camera.find(dialog, "#dialog-cancel"));
+        Button act = (Button) Camera.find(dialog, "#dialog-act");
         assertThat(act.getText()).isEqualTo("Delete 2");
-        assertThat(dialog.lookupAll(".dialog-text").stream().map(one -> ((Label) one).getText()))
+        assertThat(Camera.onFx(() -> dialog.lookupAll(".dialog-text")).stream().map(one -> ((Label) one).getText()))
                 .singleElement()
                 .asString()
                 .startsWith("This permanently deletes 2 messages: 1/2, 1/1. Groups that");
@@ -259,7 +259,7 @@ class MessagesPaneTest {
     void twoMessagesAreComparedAndEveryValueOfAHeaderIsShown() throws Exception {
         TableView<?> table = Camera.onFx(this::open);
         select(table, 0);
-        Button compare = (Button) table.getScene().lookup("#act-compare");
+        Button compare = (Button) Camera.find(table.getScene().getRoot(), "#act-compare");
         assertThat(compare.getParent().isVisible())
                 .as("nothing to compare with")
                 .isFalse();
