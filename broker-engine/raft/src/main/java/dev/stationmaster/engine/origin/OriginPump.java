@@ -35,9 +35,7 @@ public final class OriginPump {
     private final IdleDetector idle;
     private final Worker worker = Worker.of("origins", this::rest, this::turn);
     private final ConcurrentLinkedQueue<LongConsumer> inbox = new ConcurrentLinkedQueue<>();
-    /// Iterated as a snapshot, so a command that a handler proposes meanwhile waits for the next turn.
     private final Set<Origin> closedWithCommands = new CopyOnWriteArraySet<>();
-
     private final AtomicBoolean wanted = new AtomicBoolean();
     /// Guards the origins' state that is confined to the pump. Held during each turn, and by [#sendOrWake].
     private final ReentrantLock turnLock = new ReentrantLock();
@@ -191,7 +189,8 @@ public final class OriginPump {
             LongConsumer next = task;
             worker.guard(() -> next.accept(now));
         }
-        for (Origin origin : closedWithCommands) {
+        // A command that a handler proposes during this loop waits for the next turn.
+        for (Origin origin : List.copyOf(closedWithCommands)) {
             closedWithCommands.remove(origin);
             worker.guard(() -> close(origin));
         }
