@@ -41,7 +41,7 @@ final class MapCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static List<String> lines(SystemMapView map) {
+    static List<String> lines(SystemMapView map) {
         Map<String, String> labels = map.vertices().stream().collect(Collectors.toMap(Vertex::id, MapCommand::label));
         int width = labels.values().stream().mapToInt(String::length).reduce(4, Math::max);
         String row = "%-" + width + "s  %-" + width + "s  %-11s %9s %9s  %s";
@@ -56,7 +56,7 @@ final class MapCommand implements Callable<Integer> {
                             labels.get(flow.from()),
                             labels.get(flow.to()),
                             flow.kind(),
-                            rate(flow),
+                            rate(flow, map.gaps().isEmpty()),
                             lag,
                             flow.groupLabel())
                     .stripTrailing());
@@ -77,9 +77,9 @@ final class MapCommand implements Callable<Integer> {
                 + (vertex.instances() > 1 ? " (" + vertex.instances() + ")" : "");
     }
 
-    private static String rate(Flow flow) {
+    private static String rate(Flow flow, boolean isMapComplete) {
         if (flow.goneSinceMillis() > 0) {
-            return "gone";
+            return isMapComplete ? "gone" : "unknown";
         }
         return flow.rate() == null ? "-" : String.format(Locale.ROOT, "%.1f", flow.rate());
     }

@@ -21,7 +21,7 @@ public record Service(
     ///
     /// @param peer the station or exchange at its other end
     /// @param group null unless it is an input through a consumer group whose figures are known
-    public record Link(Vertex peer, Flow flow, GroupsView.@Nullable Row group) {
+    public record Link(Vertex peer, Flow flow, GroupsView.@Nullable Row group, boolean isMapComplete) {
 
         boolean isGroup(String station, String name) {
             return !name.isEmpty()

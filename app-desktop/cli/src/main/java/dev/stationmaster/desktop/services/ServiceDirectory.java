@@ -43,9 +43,14 @@ public final class ServiceDirectory {
             Vertex to = vertices.get(flow.to());
             if (from != null && flow.kind().equals(SystemMapView.CONSUME)) {
                 inputs.computeIfAbsent(flow.to(), _ -> new ArrayList<>())
-                        .add(new Link(from, flow, rows.get(List.of(from.name(), flow.group()))));
+                        .add(new Link(
+                                from,
+                                flow,
+                                rows.get(List.of(from.name(), flow.group())),
+                                map.gaps().isEmpty()));
             } else if (to != null && flow.kind().equals(SystemMapView.PUBLISH)) {
-                outputs.computeIfAbsent(flow.from(), _ -> new ArrayList<>()).add(new Link(to, flow, null));
+                outputs.computeIfAbsent(flow.from(), _ -> new ArrayList<>())
+                        .add(new Link(to, flow, null, map.gaps().isEmpty()));
             }
         }
         for (Vertex vertex : map.vertices()) {
@@ -116,7 +121,7 @@ public final class ServiceDirectory {
                 lag,
                 0,
                 List.of());
-        return new Link(station, flow, group);
+        return new Link(station, flow, group, service.isMapComplete());
     }
 
     private Optional<Service> onMap(String name) {

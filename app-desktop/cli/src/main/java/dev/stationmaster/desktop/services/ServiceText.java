@@ -86,7 +86,10 @@ public final class ServiceText {
     }
 
     public static String rate(Link row) {
-        return row.flow().goneSinceMillis() == 0 ? Figures.rate(row.flow().rate()) : t("system.gone");
+        if (row.flow().goneSinceMillis() == 0) {
+            return Figures.rate(row.flow().rate());
+        }
+        return row.isMapComplete() ? t("system.gone") : t("system.unseen");
     }
 
     public static String lag(Link row) {

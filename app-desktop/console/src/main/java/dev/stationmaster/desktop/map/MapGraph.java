@@ -37,7 +37,18 @@ record MapGraph(List<Box> boxes, List<Line> lines) {
     ///
     /// @param focus the ID of the vertex or the fold
     /// @param unread the groups of its queues that have no consumers
-    record Box(String focus, String label, List<Vertex> members, boolean isSelected, List<Flow> unread) {
+    /// @param isMapComplete as in [MapSelection]
+    record Box(
+            String focus,
+            String label,
+            List<Vertex> members,
+            boolean isSelected,
+            List<Flow> unread,
+            boolean isMapComplete) {
+        Box onIncompleteMap() {
+            return new Box(focus, label, members, isSelected, unread, false);
+        }
+
         /// Selected vertices and their neighbors are folded separately, possibly by the same prefix.
         String id() {
             return isFolded() && isSelected ? "selected " + focus : focus;
@@ -176,6 +187,7 @@ record MapGraph(List<Box> boxes, List<Line> lines) {
                 .values()
                 .stream()
                 .flatMap(alike -> toBoxes(alike, kindLimit, isSelected.test(alike.getFirst()), unread))
+                .map(box -> selection.isMapComplete() ? box : box.onIncompleteMap())
                 .sorted(Comparator.comparing(Box::label).thenComparing(Box::id))
                 .toList();
         Map<String, String> boxIds = new HashMap<>();
@@ -225,7 +237,7 @@ record MapGraph(List<Box> boxes, List<Line> lines) {
         List<Flow> flows = members.stream()
                 .flatMap(vertex -> Stream.ofNullable(unread.get(vertex.id())))
                 .toList();
-        return new Box(focus, label, members, isSelected, flows);
+        return new Box(focus, label, members, isSelected, flows, true);
     }
 
     /// Null if there is no term, or one is unknown.

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 /// A part of the system map. Immutable.
 ///
 /// @param selected the IDs of the vertices that were asked for; the others are their neighbors
-public record MapSelection(List<Vertex> vertices, List<Flow> flows, Set<String> selected) {
+/// @param isMapComplete false if a client that was not seen may still be connected
+public record MapSelection(List<Vertex> vertices, List<Flow> flows, Set<String> selected, boolean isMapComplete) {
     /// @param focus the ID of a vertex or a [Fold]; `""` for all
     /// @param filter part of a name, which is searched in the whole map; `""` for none
     public static MapSelection of(SystemMapView map, String focus, String filter) {
@@ -27,7 +28,8 @@ public record MapSelection(List<Vertex> vertices, List<Flow> flows, Set<String> 
             return around(map, vertex -> vertex.label().toLowerCase(Locale.ROOT).contains(text));
         }
         if (focus.isEmpty()) {
-            return new MapSelection(map.vertices(), map.flows(), Set.of());
+            return new MapSelection(
+                    map.vertices(), map.flows(), Set.of(), map.gaps().isEmpty());
         }
         return around(
                 map,
@@ -53,7 +55,8 @@ public record MapSelection(List<Vertex> vertices, List<Flow> flows, Set<String> 
                         .filter(vertex -> shown.contains(vertex.id()))
                         .toList(),
                 map.flows().stream().filter(flows::contains).toList(),
-                selected);
+                selected,
+                map.gaps().isEmpty());
     }
 
     /// The names of the clients whose messages can reach the selected vertices.

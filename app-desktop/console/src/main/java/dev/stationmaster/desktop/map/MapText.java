@@ -65,7 +65,7 @@ final class MapText {
             return t(FAULTS.contains(kind) ? "system.fault." + kind : "system.fault");
         }
         if (box.isGone()) {
-            return t("system.gone");
+            return box.isMapComplete() ? t("system.gone") : t("system.unseen");
         }
         Vertex vertex = box.members().getFirst();
         if (vertex.instances() > 1) {
@@ -166,7 +166,9 @@ final class MapText {
                         Facts.Column.figure(t("system.column.lag"), 90),
                         Facts.Column.text(t("system.column.notes"), 240)),
                 flows.size() + vertices.size(),
-                at -> at < flows.size() ? row(flows.get(at), labels) : row(vertices.get(at - flows.size())));
+                at -> at < flows.size()
+                        ? row(flows.get(at), labels)
+                        : row(vertices.get(at - flows.size()), selection.isMapComplete()));
     }
 
     private static List<String> row(Flow flow, Map<String, String> labels) {
@@ -180,8 +182,8 @@ final class MapText {
                 join(lastSeen(flow.goneSinceMillis()), sentences(flow.problems(), " ")));
     }
 
-    private static List<String> row(Vertex vertex) {
-        Box box = new Box(vertex.id(), vertex.label(), List.of(vertex), false, List.of());
+    private static List<String> row(Vertex vertex, boolean isMapComplete) {
+        Box box = new Box(vertex.id(), vertex.label(), List.of(vertex), false, List.of(), isMapComplete);
         return List.of(
                 vertex.label(), "", detail(box), "", "", "", join(deadLetters(box), sentences(vertex.problems(), " ")));
     }

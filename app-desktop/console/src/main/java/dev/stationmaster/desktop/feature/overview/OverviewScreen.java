@@ -169,7 +169,8 @@ public final class OverviewScreen extends ModelScreen<SystemMapModel> {
         diagram.show(selection, isFiltered ? filteredLayout : unfilteredLayout);
         boolean hasDashes = selection.flows().stream()
                 .anyMatch(flow -> flow.goneSinceMillis() > 0 || flow.kind().equals(SystemMapView.DEAD_LETTER));
-        summary.setText(summary(selection) + (hasDashes ? " · " + t("system.legend") : ""));
+        String legend = selection.isMapComplete() ? t("system.legend") : t("system.legend.incomplete");
+        summary.setText(summary(selection) + (hasDashes ? " · " + legend : ""));
 
         Optional<Vertex> focused = focusedVertex();
         focused.ifPresent(vertex -> head.rename(vertex.label()));
