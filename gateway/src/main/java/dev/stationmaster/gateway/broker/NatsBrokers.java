@@ -27,6 +27,11 @@ import org.slf4j.LoggerFactory;
 public final class NatsBrokers implements Brokers {
     private static final Logger log = LoggerFactory.getLogger(NatsBrokers.class);
     private static final int MAX_PAYLOAD_ASSUMED = 8 * 1024 * 1024;
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(20);
+
+    /// With another node to move to. The client leaves a frozen or unreachable node within three intervals.
+    private static final Duration FAILOVER_PING_INTERVAL = Duration.ofSeconds(5);
+
     private static final ThreadFactory READERS =
             Thread.ofVirtual().name("broker-reader-", 0).factory();
 
@@ -177,8 +182,9 @@ public final class NatsBrokers implements Brokers {
     }
 
     private Options.Builder options(NatsLink link, String name) {
+        List<String> nodes = servers.get();
         return new Options.Builder()
-                .servers(servers.get().toArray(String[]::new))
+                .servers(nodes.toArray(String[]::new))
                 .serverPool(new CurrentServers(servers))
                 .ignoreDiscoveredServers()
                 .connectionName(name)
@@ -191,7 +197,7 @@ public final class NatsBrokers implements Brokers {
                 .connectionTimeout(Duration.ofSeconds(tls.isPresent() ? 10 : 2))
                 .reconnectWait(Duration.ofMillis(500))
                 .reconnectJitter(Duration.ofMillis(200))
-                .pingInterval(Duration.ofSeconds(20))
+                .pingInterval(nodes.size() > 1 ? FAILOVER_PING_INTERVAL : PING_INTERVAL)
                 .requestCleanupInterval(Duration.ofSeconds(5))
                 .reconnectBufferSize(0)
                 .reportNoResponders()
