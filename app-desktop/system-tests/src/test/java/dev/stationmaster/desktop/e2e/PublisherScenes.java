@@ -12,13 +12,23 @@ import dev.stationmaster.desktop.e2e.IncidentsTest.Scene;
 import dev.stationmaster.desktop.e2e.SceneProtocol.Publisher;
 import dev.stationmaster.gateway.contract.IncidentKinds;
 import io.nats.client.Connection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /// The scenes of [IncidentsTest] for the kinds of `PublisherCheck`.
 final class PublisherScenes {
     private static final long PAUSE_MILLIS = 400;
+
+    /// A loop is listed from two messages a second. A round through a pull consumer waits for several commits, which
+    /// can take longer than that on a busy machine, so it publishes several copies.
+    private static final int PULL_LOOP_COPIES = 5;
 
     static final List<Scene> ALL = List.of(
             nearName(CORE_NATS, "invoice-setled", "invoice-settled", "subject"),
@@ -109,6 +119,7 @@ final class PublisherScenes {
                     String input = protocol.name(stage, "raw");
                     String output = hasLevels ? protocol.name(stage, "checked") : input;
                     Publisher suspect = protocol.publisher(stage, stage.suspect());
+                    int copies = protocol == JETSTREAM || protocol == SDK ? PULL_LOOP_COPIES : 1;
                     Map<String, Integer> attempts = new HashMap<>();
                     protocol.consume(
                             stage,
@@ -117,7 +128,11 @@ final class PublisherScenes {
                             (_, payload) -> {
                                 if (stage.isFaulty) {
                                     Thread.sleep(30);
-                                    suspect.publish(output, payload.replaceFirst("(,.*)?}", ",\"checked\":true}"), "");
+                                    publishAtOnce(
+                                            suspect,
+                                            output,
+                                            payload.replaceFirst("(,.*)?}", ",\"checked\":true}"),
+                                            copies);
                                 } else if (!hasLevels && attempts.merge(payload, 1, Integer::sum) <= 4) {
                                     // A worker with bounded retries.
                                     suspect.publish(output, payload, "");
@@ -134,6 +149,21 @@ final class PublisherScenes {
                         }
                     });
                 });
+    }
+
+    private static void publishAtOnce(Publisher publisher, String name, String payload, int copies) throws Exception {
+        Callable<Void> publish = () -> {
+            publisher.publish(name, payload, "");
+            return null;
+        };
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<Void> copy : threads.invokeAll(Collections.nCopies(copies, publish))) {
+                copy.get();
+            }
+        } catch (ExecutionException e) {
+            // The stage retries by the type of the failure.
+            throw e.getCause() instanceof Exception cause ? cause : e;
+        }
     }
 
     /// The look-alike answers its own requests.
